@@ -278,6 +278,13 @@ final class LegacyRaftController {
                 request, body -> stack.onCommand(body).thenApply(LegacyRaftController::answer));
     }
 
+    @PostMapping(INTERNAL + "/probe")
+    CompletableFuture<ResponseEntity<String>> probe(
+            @RequestParam("leader") String leader, HttpServletRequest request) {
+        return decoded(
+                PeerForm.decode(leader), peer -> from(peer, request, () -> stack.onProbe(peer)));
+    }
+
     /** The position this member has proved to be committed, as the leader. */
     @PostMapping(INTERNAL + "/barrier")
     CompletableFuture<ResponseEntity<String>> barrier(@RequestParam("timeoutMs") long timeoutMs) {

@@ -58,6 +58,12 @@ public sealed interface Effect {
     record SendBeat(String member, long round, Beat beat) implements Effect {}
 
     /**
+     * Ask a member of ours whether it still follows. Never to be sent as a beat without keys, at
+     * which a real server deletes all it has (spec: legacy-raft 9.1 D8).
+     */
+    record SendProbe(String member, long round, RaftPeer leader) implements Effect {}
+
+    /**
      * Send a member the next change.
      *
      * @param more changes that follow it; only for members of ours, which take all in one

@@ -29,6 +29,12 @@ public sealed interface Event {
     /** A leader's beat came. */
     record BeatArrived(long replyId, Beat beat) implements Event {}
 
+    /** A leader of ours asks whether it is still followed; see {@link Effect.SendProbe}. */
+    record ProbeArrived(long replyId, RaftPeer leader) implements Event {}
+
+    /** A member answered the probe of a round; no answer is no event. */
+    record ProbeAnswered(String member, long round, RaftPeer peer) implements Event {}
+
     /** A member answered the beat of a round. */
     record BeatAnswered(String member, long round, RaftPeer peer) implements Event {}
 

@@ -52,6 +52,18 @@ final class Following {
         Catching.onTarget(draft, beat, pledge.position(), arrived.replyId());
     }
 
+    static void onProbe(Draft draft, Event.ProbeArrived arrived) {
+        RaftPeer peer = arrived.leader();
+        if (!draft.isMember(peer.ip())
+                || peer.state() != RaftPeer.State.LEADER
+                || peer.pledge().isEmpty()) {
+            refuse(draft, arrived.replyId(), 400, "probe from no leader of ours: " + peer.ip());
+            return;
+        }
+        boolean follows = follow(draft, peer, peer.pledge().get());
+        draft.emit(new Effect.ReplyPeer(arrived.replyId(), follows, draft.self()));
+    }
+
     static void onCommit(Draft draft, Event.CommitArrived arrived) {
         RaftPeer source = arrived.source();
         List<Change> changes = new ArrayList<>(List.of(arrived.change()));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** How a leader keeps its lead and brings its followers along (spec: legacy-raft 3.5, 4.1). */
 final class Leading {
@@ -23,7 +24,7 @@ final class Leading {
     static void begin(Draft draft, Leadership leadership) {
         draft.heartbeatDueMs = draft.settings.beatIntervalMs();
         if (draft.held.position().index() == 0) {
-            newRound(draft, leadership);
+            Rounds.ofBeats(draft, leadership);
             Gathering.begin(draft, leadership);
         } else {
             stamp(draft, leadership, draft.held.datums().values());
@@ -59,7 +60,7 @@ final class Leading {
             draft.emit(new Effect.Changed(changed));
         }
         leadership.stamp = stamp;
-        newRound(draft, leadership);
+        Rounds.ofBeats(draft, leadership);
         advance(draft, leadership);
     }
 
@@ -93,7 +94,7 @@ final class Leading {
         }
         draft.heartbeatDueMs -= elapsedMs;
         if (draft.heartbeatDueMs <= 0) {
-            newRound(draft, leadership);
+            Rounds.ofBeats(draft, leadership);
         }
         leadership.followers.values().forEach(follower -> pump(draft, leadership, follower));
         advance(draft, leadership);
@@ -105,22 +106,12 @@ final class Leading {
             Gathering.onReal(draft, answered.member());
             return;
         }
-        draft.saw(peer);
         RaftPeer.Pledge pledge = peer.pledge().get();
-        if (pledge.ballot() > draft.held.ballot()) {
-            draft.adoptBallot(pledge.ballot());
-            return;
-        }
+        Leadership.Follower follower = heard(draft, peer, answered.round());
         Leadership leadership = draft.leadership;
-        if (leadership == null || pledge.ballot() != leadership.ballot) {
+        if (follower == null || leadership == null) {
             return;
         }
-        Leadership.Follower follower = leadership.followers.get(answered.member());
-        if (follower == null) {
-            return;
-        }
-        follower.lastAnswerMs = draft.nowMs;
-        follower.round = Math.max(follower.round, answered.round());
         ack(leadership, follower, pledge.position());
         if (follower.inFlight.isEmpty()) {
             follower.at = Optional.of(pledge.position());
@@ -130,6 +121,39 @@ final class Leading {
         }
         pump(draft, leadership, follower);
         advance(draft, leadership);
+    }
+
+    /** It proves its round and no more: where a follower stands is told by beats and commits. */
+    static void onProbeAnswered(Draft draft, Event.ProbeAnswered answered) {
+        RaftPeer peer = answered.peer();
+        if (peer.pledge().isEmpty() || !peer.ip().equals(answered.member())) {
+            return;
+        }
+        Leadership.Follower follower = heard(draft, peer, answered.round());
+        Leadership leadership = draft.leadership;
+        if (follower != null && leadership != null) {
+            advance(draft, leadership);
+        }
+    }
+
+    /** Notes the answer of a member of ours to a round; null unless it follows this leadership. */
+    private static Leadership.@Nullable Follower heard(Draft draft, RaftPeer peer, long round) {
+        draft.saw(peer);
+        long ballot = peer.pledge().orElseThrow().ballot();
+        if (ballot > draft.held.ballot()) {
+            draft.adoptBallot(ballot);
+            return null;
+        }
+        Leadership leadership = draft.leadership;
+        if (leadership == null || ballot != leadership.ballot) {
+            return null;
+        }
+        Leadership.Follower follower = leadership.followers.get(peer.ip());
+        if (follower != null) {
+            follower.lastAnswerMs = draft.nowMs;
+            follower.round = Math.max(follower.round, round);
+        }
+        return follower;
     }
 
     static void onBeatFailed(Draft draft, Event.BeatFailed failed) {
@@ -211,48 +235,12 @@ final class Leading {
             follower.inFlight = Optional.of(commit.last());
             draft.emit(commit);
         } else if (draft.nowMs >= follower.nextBeatMs) {
-            sendBeat(draft, leadership, follower);
+            Rounds.sendBeat(draft, leadership, follower);
         }
     }
 
     private static void beatSoon(Draft draft, Leadership.Follower follower) {
         follower.nextBeatMs = Math.max(draft.nowMs, follower.lastBeatMs + BEAT_AGAIN_MS);
-    }
-
-    /** A beat to everybody; answers to it prove that this member still leads. */
-    static void newRound(Draft draft, Leadership leadership) {
-        leadership.round++;
-        draft.heartbeatDueMs = draft.settings.beatIntervalMs();
-        leadership.followers.values().forEach(follower -> sendBeat(draft, leadership, follower));
-    }
-
-    private static void sendBeat(Draft draft, Leadership leadership, Leadership.Follower follower) {
-        follower.lastBeatMs = draft.nowMs;
-        follower.nextBeatMs = draft.nowMs + draft.settings.beatIntervalMs();
-        draft.emit(new Effect.SendBeat(follower.member, leadership.round, beat(draft, leadership)));
-    }
-
-    /** The same beat for everybody at the same version: its list of keys may be long. */
-    private static Beat beat(Draft draft, Leadership leadership) {
-        RaftPeer self = draft.self();
-        Beat last = leadership.lastBeat;
-        if (last != null && last.peer().equals(self)) {
-            return last;
-        }
-        List<Beat.Item> items;
-        if (last != null && last.peer().pledge().equals(self.pledge())) {
-            items = last.items();
-        } else if (leadership.stage == Leadership.Stage.GATHERING) {
-            items = List.of();
-        } else {
-            items = new ArrayList<>(draft.held.datums().size());
-            for (Datum datum : draft.held.datums().values()) {
-                items.add(new Beat.Item(datum.key(), datum.timestamp(), datum.position()));
-            }
-        }
-        Beat beat = new Beat(self, items);
-        leadership.lastBeat = beat;
-        return beat;
     }
 
     /** Commits what a majority holds, ends what waited for it, and opens the next round. */
@@ -322,7 +310,7 @@ final class Leading {
                         && leadership.confirms.stream()
                                 .anyMatch(confirm -> confirm.round() > leadership.round);
         if (next) {
-            newRound(draft, leadership);
+            Rounds.ofProbes(draft, leadership);
             if (draft.settings.majority() == 1) {
                 endConfirms(draft, leadership);
             }

@@ -52,6 +52,10 @@ public final class RaftCore {
             Elections.onAnswered(draft, answered);
         } else if (event instanceof Event.BeatArrived arrived) {
             Following.onBeat(draft, arrived);
+        } else if (event instanceof Event.ProbeArrived arrived) {
+            Following.onProbe(draft, arrived);
+        } else if (event instanceof Event.ProbeAnswered answered) {
+            Leading.onProbeAnswered(draft, answered);
         } else if (event instanceof Event.CommitArrived arrived) {
             Following.onCommit(draft, arrived);
         } else if (event instanceof Event.Fetched fetched) {

@@ -66,7 +66,7 @@ final class Wishes {
                         draft.held.position(),
                         draft.nowMs + wanted.timeoutMs()));
         if (!roundOpen) {
-            Leading.newRound(draft, leadership);
+            Rounds.ofProbes(draft, leadership);
         }
         Leading.advance(draft, leadership);
     }

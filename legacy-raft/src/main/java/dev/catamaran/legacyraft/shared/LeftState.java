@@ -70,6 +70,9 @@ public final class LeftState implements MemberState {
         if (event instanceof Event.BeatArrived arrived) {
             return Optional.of(new Effect.ReplyText(arrived.replyId(), 500, STOPPED));
         }
+        if (event instanceof Event.ProbeArrived arrived) {
+            return Optional.of(new Effect.ReplyText(arrived.replyId(), 500, STOPPED));
+        }
         if (event instanceof Event.CommitArrived arrived) {
             return Optional.of(new Effect.ReplyText(arrived.replyId(), 500, STOPPED));
         }

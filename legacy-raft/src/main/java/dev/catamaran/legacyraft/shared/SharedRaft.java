@@ -79,6 +79,8 @@ public final class SharedRaft {
             Voting.onAnswered(work, answered);
         } else if (event instanceof Event.BeatArrived arrived) {
             Heeding.onBeat(work, arrived);
+        } else if (event instanceof Event.ProbeArrived arrived) {
+            work.emit(new Effect.ReplyText(arrived.replyId(), 400, "1.x has no probes"));
         } else if (event instanceof Event.CommitArrived arrived) {
             Heeding.onCommit(work, arrived);
         } else if (event instanceof Event.Fetched fetched) {

@@ -123,7 +123,7 @@ final class SafeFiles {
     }
 
     private Path writeAside(String text, boolean durable) throws IOException {
-        Files.createDirectories(unfinished);
+        createFolder(unfinished);
         Path whole = unfinished.resolve("w" + count++);
         try (FileChannel channel =
                 FileChannel.open(

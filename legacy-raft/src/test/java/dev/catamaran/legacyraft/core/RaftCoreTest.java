@@ -187,6 +187,8 @@ class RaftCoreTest {
                         new Event.VoteAnswered(OTHER, peer),
                         new Event.BeatArrived(1, beat),
                         new Event.BeatAnswered(OTHER, 1, peer),
+                        new Event.ProbeArrived(1, leader(5, new Position(5, 3), 0)),
+                        new Event.ProbeAnswered(OTHER, 1, candidate(5, new Position(5, 3))),
                         new Event.BeatFailed(OTHER, 1),
                         new Event.CommitArrived(1, peer, new Change.Put(datum)),
                         new Event.CommitAnswered(OTHER, position, true),

@@ -147,6 +147,8 @@ final class OurWire {
                                                             beat.member(), beat.round(), peer))
                                     .or(() -> refused(beat.member(), answer))
                                     .or(() -> Optional.of(failed)));
+        } else if (effect instanceof Effect.SendProbe probe) {
+            sendProbe(probe);
         } else if (effect instanceof Effect.SendCommit commit) {
             sendCommit(commit);
         } else if (effect instanceof Effect.Fetch fetch) {
@@ -182,6 +184,23 @@ final class OurWire {
         return term.isPresent()
                 ? Optional.of(new Event.BeatRefused(member, term.getAsLong()))
                 : Optional.empty();
+    }
+
+    /** A real server has no such endpoint. */
+    private void sendProbe(Effect.SendProbe probe) {
+        if (fleet.member(probe.member()) instanceof OurMember) {
+            fleet.call(
+                    self,
+                    probe.member(),
+                    new Request.Ours(id -> new Event.ProbeArrived(id, probe.leader())),
+                    answer ->
+                            peer(answer)
+                                    .map(
+                                            peer ->
+                                                    new Event.ProbeAnswered(
+                                                            probe.member(), probe.round(), peer))
+                                    .ifPresent(self::step));
+        }
     }
 
     private void sendCommit(Effect.SendCommit commit) {

@@ -312,6 +312,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         return loop.ask(id -> new Event.BeatArrived(id, beat));
     }
 
+    /** A leader's question whether it is still followed, from another member of ours. */
+    public CompletableFuture<RaftReply> onProbe(RaftPeer leader) {
+        return loop.ask(id -> new Event.ProbeArrived(id, leader));
+    }
+
     /** A leader's change, from another member. */
     public CompletableFuture<RaftReply> onCommit(CommitForm.Commit commit) {
         return loop.ask(commit::arrived);

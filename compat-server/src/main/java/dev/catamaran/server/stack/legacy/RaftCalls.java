@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Makes 1.x calls of the core's messages, and events of their answers. */
@@ -29,6 +30,8 @@ final class RaftCalls {
 
     /** What real servers have, too, by which a leader learns what its voters hold. */
     static final String NAMES = "/nacos/v1/ns/service/names";
+
+    static final String PROBE = "/catamaran/v1/internal/legacy/probe";
 
     private static final String JSON = "application/json;charset=UTF-8";
     private static final String FORM = "application/x-www-form-urlencoded;charset=UTF-8";
@@ -65,6 +68,8 @@ final class RaftCalls {
             vote(vote);
         } else if (effect instanceof Effect.SendBeat beat) {
             beat(beat);
+        } else if (effect instanceof Effect.SendProbe probe) {
+            probe(probe);
         } else if (effect instanceof Effect.SendCommit commit) {
             commit(commit);
         } else if (effect instanceof Effect.Fetch fetch) {
@@ -80,18 +85,30 @@ final class RaftCalls {
     }
 
     private void vote(Effect.SendVote vote) {
-        String candidate = PeerForm.encode(vote.candidate());
-        String form = "vote=" + URLEncoder.encode(candidate, StandardCharsets.UTF_8);
-        byte[] body = form.getBytes(StandardCharsets.UTF_8);
-        call("POST", vote.member(), BASE + "/vote", FORM, body, TIMEOUT)
-                .whenComplete(
-                        (answer, failure) ->
-                                peer(answer)
-                                        .ifPresent(
-                                                peer ->
-                                                        events.accept(
-                                                                new Event.VoteAnswered(
-                                                                        vote.member(), peer))));
+        ask(
+                vote.member(),
+                BASE + "/vote",
+                form("vote", vote.candidate()),
+                peer -> new Event.VoteAnswered(vote.member(), peer));
+    }
+
+    private void probe(Effect.SendProbe probe) {
+        ask(
+                probe.member(),
+                PROBE,
+                form("leader", probe.leader()),
+                peer -> new Event.ProbeAnswered(probe.member(), probe.round(), peer));
+    }
+
+    private static byte[] form(String name, RaftPeer self) {
+        String form = name + "=" + URLEncoder.encode(PeerForm.encode(self), StandardCharsets.UTF_8);
+        return form.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A question that a member answers with itself; no answer is no event. */
+    private void ask(String member, String path, byte[] form, Function<RaftPeer, Event> answered) {
+        call("POST", member, path, FORM, form, TIMEOUT)
+                .thenAccept(answer -> peer(answer).map(answered).ifPresent(events));
     }
 
     private void beat(Effect.SendBeat beat) {

@@ -1,6 +1,7 @@
 package dev.catamaran.server.stack.legacy;
 
 import dev.catamaran.legacyraft.core.Datum;
+import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.legacyraft.wire.BeatForm;
 import dev.catamaran.legacyraft.wire.CommitForm;
 import dev.catamaran.legacyraft.wire.DatumForm;
@@ -65,13 +66,8 @@ final class LoopbackClient implements MemberClient {
         String[] parts = pathAndQuery.split("[?]", 2);
         String path = parts[0].substring(parts[0].lastIndexOf('/') + 1);
         return switch (path) {
-            case "vote" ->
-                    stack.onVote(
-                            PeerForm.decode(
-                                            decode(
-                                                    new String(body, StandardCharsets.UTF_8)
-                                                            .substring("vote=".length())))
-                                    .orThrow());
+            case "vote" -> stack.onVote(peer("vote=", body));
+            case "probe" -> stack.onProbe(peer("leader=", body));
             case "beat" -> stack.onBeat(BeatForm.decode(body).orThrow());
             case "commit" ->
                     stack.onCommit(
@@ -109,6 +105,12 @@ final class LoopbackClient implements MemberClient {
             case "barrier" -> stack.onBarrier(Duration.ofSeconds(3));
             default -> CompletableFuture.completedFuture(new RaftReply(501, "no such api"));
         };
+    }
+
+    private static RaftPeer peer(String field, byte[] form) {
+        return PeerForm.decode(
+                        decode(new String(form, StandardCharsets.UTF_8).substring(field.length())))
+                .orThrow();
     }
 
     private static String decode(String text) {

@@ -1,0 +1,72 @@
+package dev.catamaran.legacyraft.core;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Messages to all followers, whose answers prove that this member still leads (Raft dissertation,
+ * 6.4). A beat names every key; a follower that has no use for them is sent a probe instead.
+ */
+final class Rounds {
+
+    private Rounds() {}
+
+    /**
+     * The round that is due by the clock. A follower to which changes are on their way would take
+     * the keys for a reason to fetch those very changes.
+     */
+    static void ofBeats(Draft draft, Leadership leadership) {
+        leadership.round++;
+        draft.heartbeatDueMs = draft.settings.beatIntervalMs();
+        for (Leadership.Follower follower : leadership.followers.values()) {
+            if (follower.inFlight.isPresent()) {
+                sendProbe(draft, leadership, follower);
+            } else {
+                sendBeat(draft, leadership, follower);
+            }
+        }
+    }
+
+    /**
+     * A round that somebody waits for: each barrier and each write that changes nothing has one, so
+     * it must not cost more with more keys. Followers that lag get their beats by the clock.
+     */
+    static void ofProbes(Draft draft, Leadership leadership) {
+        leadership.round++;
+        leadership.followers.values().forEach(follower -> sendProbe(draft, leadership, follower));
+    }
+
+    private static void sendProbe(
+            Draft draft, Leadership leadership, Leadership.Follower follower) {
+        draft.emit(new Effect.SendProbe(follower.member, leadership.round, draft.self()));
+    }
+
+    static void sendBeat(Draft draft, Leadership leadership, Leadership.Follower follower) {
+        follower.lastBeatMs = draft.nowMs;
+        follower.nextBeatMs = draft.nowMs + draft.settings.beatIntervalMs();
+        draft.emit(new Effect.SendBeat(follower.member, leadership.round, beat(draft, leadership)));
+    }
+
+    /** The same beat for everybody at the same version: its list of keys may be long. */
+    private static Beat beat(Draft draft, Leadership leadership) {
+        RaftPeer self = draft.self();
+        Beat last = leadership.lastBeat;
+        if (last != null && last.peer().equals(self)) {
+            return last;
+        }
+        List<Beat.Item> items;
+        if (last != null && last.peer().pledge().equals(self.pledge())) {
+            items = last.items();
+        } else if (leadership.stage == Leadership.Stage.GATHERING) {
+            items = List.of();
+        } else {
+            items = new ArrayList<>(draft.held.datums().size());
+            for (Datum datum : draft.held.datums().values()) {
+                items.add(new Beat.Item(datum.key(), datum.timestamp(), datum.position()));
+            }
+        }
+        Beat beat = new Beat(self, items);
+        leadership.lastBeat = beat;
+        return beat;
+    }
+}
