@@ -12,6 +12,7 @@ import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.member.Strangers;
 import dev.catamaran.server.mirror.Mirror;
+import dev.catamaran.server.mirror.MirrorSettings;
 import dev.catamaran.server.ops.AuditDesk;
 import dev.catamaran.server.ops.DeleteConfirmation;
 import dev.catamaran.server.ops.FinalizeSwitch;
@@ -78,7 +79,12 @@ class TransitionBeans {
     @Bean
     Mirror mirror(Stacks stacks, ServerSettings settings, Clockwork clockwork) {
         return new Mirror(
-                stacks.byId(), ReconcileLimits.DEFAULT, settings.fullPassInterval(), clockwork);
+                stacks.byId(),
+                new MirrorSettings(
+                        ReconcileLimits.DEFAULT,
+                        settings.fullPassInterval(),
+                        MirrorSettings.LINGER),
+                clockwork);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.catamaran.server.mirror;
 
 import dev.catamaran.registry.records.ServiceKey;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -16,6 +17,11 @@ final class DirtyServices {
 
     synchronized void add(ServiceKey key, long nowNanos) {
         sinceNanos.putIfAbsent(key, nowNanos);
+    }
+
+    /** Takes a batch if it is full or its oldest has lingered for so long; otherwise none. */
+    synchronized Map<ServiceKey, Long> takeDue(int batch, Duration linger, long nowNanos) {
+        return size() >= batch || oldestMs(nowNanos) >= linger.toMillis() ? take(batch) : Map.of();
     }
 
     /** Takes up to {@code most} services, oldest first. */

@@ -35,7 +35,8 @@ public final class Mirror implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Mirror.class);
 
-    private static final Duration TURN = Duration.ofMillis(10);
+    private static final int TURNS_PER_LINGER = 4;
+    private static final Duration SHORTEST_TURN = Duration.ofMillis(10);
     private static final Duration BARRIER = Duration.ofSeconds(3);
     private static final Duration COPY = Duration.ofSeconds(10);
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
@@ -46,6 +47,7 @@ public final class Mirror implements AutoCloseable {
     private final Map<Stack, RegistryStack> stacks;
     private final ReconcileLimits limits;
     private final long fullPassNanos;
+    private final Duration linger;
     private final Clockwork clockwork;
     private final Waits waits;
     private final ScheduledExecutorService thread;
@@ -64,23 +66,12 @@ public final class Mirror implements AutoCloseable {
      * A mirror; call {@link #start()} before the first assignment.
      *
      * @param stacks both stacks by id
-     * @param limits what counts as a mass delete
-     * @param fullPassInterval interval of full passes
      */
-    public Mirror(
-            Map<Stack, RegistryStack> stacks, ReconcileLimits limits, Duration fullPassInterval) {
-        this(stacks, limits, fullPassInterval, Clockwork.MACHINE);
-    }
-
-    /** The same in a time of its own. */
-    public Mirror(
-            Map<Stack, RegistryStack> stacks,
-            ReconcileLimits limits,
-            Duration fullPassInterval,
-            Clockwork clockwork) {
+    public Mirror(Map<Stack, RegistryStack> stacks, MirrorSettings settings, Clockwork clockwork) {
         this.stacks = Map.copyOf(stacks);
-        this.limits = requireNonNull(limits, "limits is null");
-        this.fullPassNanos = fullPassInterval.toNanos();
+        this.limits = settings.limits();
+        this.fullPassNanos = settings.fullPassInterval().toNanos();
+        this.linger = settings.linger();
         this.clockwork = requireNonNull(clockwork, "clockwork is null");
         this.waits = new Waits(clockwork);
         this.thread = clockwork.thread("mirror");
@@ -90,8 +81,8 @@ public final class Mirror implements AutoCloseable {
     /** Listens to both stacks and starts to take turns. */
     public void start() {
         stacks.forEach((id, stack) -> stack.onChange(key -> changed(id, key)));
-        thread.scheduleWithFixedDelay(
-                this::turnSafely, TURN.toMillis(), TURN.toMillis(), TimeUnit.MILLISECONDS);
+        long turnMs = Math.max(SHORTEST_TURN.toMillis(), linger.toMillis() / TURNS_PER_LINGER);
+        thread.scheduleWithFixedDelay(this::turnSafely, turnMs, turnMs, TimeUnit.MILLISECONDS);
     }
 
     /** Gives the mirror its work; the same assignment again changes nothing. */
@@ -215,7 +206,7 @@ public final class Mirror implements AutoCloseable {
     }
 
     private void tail(Assignment now) throws InterruptedException {
-        Map<ServiceKey, Long> taken = dirty.take(BATCH);
+        Map<ServiceKey, Long> taken = dirty.takeDue(BATCH, linger, clockwork.nanoTime());
         if (taken.isEmpty()) {
             return;
         }

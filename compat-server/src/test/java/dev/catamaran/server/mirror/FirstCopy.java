@@ -10,6 +10,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
+import dev.catamaran.server.time.Clockwork;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
@@ -54,7 +55,11 @@ public final class FirstCopy {
             }
         }
         Map<Stack, RegistryStack> both = Map.of(source.stack(), source, target.stack(), target);
-        try (Mirror mirror = new Mirror(both, ReconcileLimits.DEFAULT, Duration.ofHours(1))) {
+        try (Mirror mirror =
+                new Mirror(
+                        both,
+                        MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ofHours(1)),
+                        Clockwork.MACHINE)) {
             mirror.start();
             long begun = System.nanoTime();
             long cpuBegun = CPU.getProcessCpuTime();

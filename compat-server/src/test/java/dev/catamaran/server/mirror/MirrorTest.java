@@ -18,6 +18,7 @@ import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.time.Clockwork;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +37,8 @@ class MirrorTest {
     private final Mirror mirror =
             new Mirror(
                     Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft),
-                    ReconcileLimits.DEFAULT,
-                    Duration.ofHours(1));
+                    MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ofHours(1)),
+                    Clockwork.MACHINE);
 
     @BeforeEach
     void start() {
@@ -152,7 +153,11 @@ class MirrorTest {
     @Test
     void whatWasRemovedBeforeAFullPassIsNoMassDelete() {
         Map<Stack, RegistryStack> both = Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft);
-        try (Mirror always = new Mirror(both, ReconcileLimits.DEFAULT, Duration.ZERO)) {
+        try (Mirror always =
+                new Mirror(
+                        both,
+                        MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ZERO),
+                        Clockwork.MACHINE)) {
             for (int i = 0; i < 5; i++) {
                 legacy.put(put("svc-" + i, 1, "1"));
             }
@@ -196,7 +201,11 @@ class MirrorTest {
     void copiesInPartsWhatIsMoreThanOnePlanHolds() {
         ReconcileLimits small = ReconcileLimits.DEFAULT.withMaxCommands(3);
         Map<Stack, MemoryStack> both = Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft);
-        try (Mirror slow = new Mirror(Map.copyOf(both), small, Duration.ofHours(1))) {
+        try (Mirror slow =
+                new Mirror(
+                        Map.copyOf(both),
+                        MirrorSettings.eager(small, Duration.ofHours(1)),
+                        Clockwork.MACHINE)) {
             for (int i = 0; i < 20; i++) {
                 legacy.put(put("svc-" + i, 1, "1"));
             }

@@ -15,6 +15,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.time.Clockwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,11 @@ class ResyncTest {
     private final MemoryStack legacy = new MemoryStack(Stack.LEGACY);
     private final MemoryStack jraft = new MemoryStack(Stack.JRAFT);
     private final Map<Stack, RegistryStack> both = Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft);
-    private final Mirror mirror = new Mirror(both, ReconcileLimits.DEFAULT, Duration.ofHours(1));
+    private final Mirror mirror =
+            new Mirror(
+                    both,
+                    MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ofHours(1)),
+                    Clockwork.MACHINE);
     private final Resync resync = new Resync(mirror, both, ReconcileLimits.DEFAULT);
 
     @BeforeEach

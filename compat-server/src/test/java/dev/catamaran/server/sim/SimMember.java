@@ -11,6 +11,7 @@ import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.mirror.Mirror;
+import dev.catamaran.server.mirror.MirrorSettings;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.transition.EvidenceSource;
@@ -75,8 +76,8 @@ final class SimMember {
         this.mirror =
                 new Mirror(
                         planted.stacksOfMirror(both, keeper),
-                        new ReconcileLimits(1_000, 1.0),
-                        cluster.fullPassInterval(),
+                        MirrorSettings.eager(
+                                new ReconcileLimits(1_000, 1.0), cluster.fullPassInterval()),
                         process);
         this.seals = new SealService(both, keeper, process);
         Membership members = Membership.ofPlanned(process.member(), network.names());

@@ -22,6 +22,7 @@ import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.mirror.Mirror;
+import dev.catamaran.server.mirror.MirrorSettings;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteResult;
@@ -53,7 +54,11 @@ class JudgementLoopTest {
     private final ManualGroup group = new ManualGroup();
     private final TransitionKeeper keeper =
             new TransitionKeeper(group, state -> {}, new SavedState.Absent());
-    private final Mirror mirror = new Mirror(stacks, ReconcileLimits.DEFAULT, Duration.ofHours(1));
+    private final Mirror mirror =
+            new Mirror(
+                    stacks,
+                    MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ofHours(1)),
+                    Clockwork.MACHINE);
     private final MemberDirectory members = new OneMember();
     private final JudgementLoop loop = loop(Judge::step);
 
