@@ -123,6 +123,10 @@ class MemberApplication {
         properties.put("server.tomcat.threads.min-spare", "4");
         properties.put("server.tomcat.max-connections", "4096");
         properties.put("server.tomcat.accept-count", "256");
+        // the default closes a connection after 100 calls, which members make in a second
+        properties.put("server.tomcat.max-keep-alive-requests", "10000");
+        // nobody listens, and the listener for the end would be tried with each of them
+        properties.put("spring.mvc.publish-request-handled-events", "false");
         properties.put("spring.mvc.async.request-timeout", "15s");
         properties.put("spring.mvc.formcontent.filter.enabled", "false");
         properties.put("spring.web.resources.add-mappings", "false");

@@ -147,13 +147,17 @@ class JRaftFiguresIT {
                         .filter(node -> leader.equals(RaftGroups.peer(node.address())))
                         .findFirst()
                         .orElseThrow();
-        List<RaftSeat> left =
-                seats(cluster).stream().filter(seat -> !seat.node().equals(dies)).toList();
+        List<LoadConnection> left =
+                seats(cluster).stream()
+                        .filter(seat -> !seat.node().equals(dies))
+                        .map(seat -> new LoadConnection(seat.address()))
+                        .toList();
         dies.kill();
         long died = System.nanoTime();
         for (int i = 0; !rate.register(left.get(i % left.size())); i++) {
             assertThat(System.nanoTime() - died).isLessThan(LONG.toNanos());
         }
+        left.forEach(LoadConnection::close);
         return sinceMs(died);
     }
 

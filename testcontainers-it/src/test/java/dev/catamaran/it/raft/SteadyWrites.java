@@ -79,6 +79,12 @@ final class SteadyWrites implements AutoCloseable {
     }
 
     private void write(RaftSeat seat) {
+        try (LoadConnection connection = new LoadConnection(seat.address())) {
+            write(connection);
+        }
+    }
+
+    private void write(LoadConnection connection) {
         while (!stopped) {
             long due = firstNanos + (long) (next.getAndIncrement() * gapNanos);
             for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
@@ -87,7 +93,7 @@ final class SteadyWrites implements AutoCloseable {
                     return;
                 }
             }
-            boolean done = rate.register(seat);
+            boolean done = rate.register(connection);
             writes.add(new Write(due, System.nanoTime(), done));
         }
     }

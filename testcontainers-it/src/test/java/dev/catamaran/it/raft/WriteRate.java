@@ -2,6 +2,8 @@ package dev.catamaran.it.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +18,10 @@ final class WriteRate {
     private static final Duration MEASURED = Duration.ofSeconds(10);
 
     private static final int LOADERS = 64;
+
+    private static final String REGISTER =
+            "/nacos/v1/ns/instance?port=80&ephemeral=false&metadata="
+                    + URLEncoder.encode("{\"zone\":\"east-1\"}", StandardCharsets.UTF_8);
 
     private final AtomicInteger made = new AtomicInteger();
     private final String name;
@@ -63,18 +69,20 @@ final class WriteRate {
         AtomicInteger failed = new AtomicInteger();
         List<Thread> threads = new ArrayList<>();
         for (int client = 0; client < clients; client++) {
-            RaftSeat seat = new RaftSeat(seats.get(client % seats.size()).node());
+            LoadConnection connection =
+                    new LoadConnection(seats.get(client % seats.size()).address());
             Runnable work =
                     () -> {
                         while (System.nanoTime() < end) {
                             long sent = System.nanoTime();
-                            boolean done = register(seat);
+                            boolean done = register(connection);
                             if (sent >= begin && done) {
                                 tookNanos.add(System.nanoTime() - sent);
                             } else if (!done) {
                                 failed.incrementAndGet();
                             }
                         }
+                        connection.close();
                     };
             threads.add(new Thread(work));
         }
@@ -93,10 +101,10 @@ final class WriteRate {
     }
 
     /** Registers an instance that was not there before. */
-    boolean register(RaftSeat seat) {
+    boolean register(LoadConnection connection) {
         int n = made.getAndIncrement();
         String ip = "10." + n / 62_500 + "." + n / 250 % 250 + "." + (1 + n % 250);
-        return seat.change("POST", service(n % services), ip);
+        return connection.post(REGISTER + "&serviceName=" + service(n % services) + "&ip=" + ip);
     }
 
     /** Names of the services in which it registers. */
@@ -121,8 +129,10 @@ final class WriteRate {
             threads.add(
                     new Thread(
                             () -> {
-                                while (made.get() < instances) {
-                                    register(seat);
+                                try (LoadConnection line = new LoadConnection(seat.address())) {
+                                    while (made.get() < instances) {
+                                        register(line);
+                                    }
                                 }
                             }));
         }

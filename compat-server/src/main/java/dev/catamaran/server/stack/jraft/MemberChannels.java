@@ -62,7 +62,8 @@ final class MemberChannels extends ManagedChannelProvider {
     }
 
     private ManagedChannelBuilder<?> channel(NettyChannelBuilder builder) {
-        builder.flowControlWindow(WINDOW_BYTES).intercept(callers);
+        // raft repeats what it must; gRPC would keep a copy of each call to do the same
+        builder.flowControlWindow(WINDOW_BYTES).disableRetry().intercept(callers);
         return tls.isPresent() ? new Secure(builder.sslContext(tls.get())) : builder;
     }
 
