@@ -58,19 +58,6 @@ public record SnapshotArchive(String fileName, String entryName, String checksum
     /** Longest name of a file with its folders. */
     static final int MAX_PATH = 1_024;
 
-    /**
-     * How many times its size an archive unpacks to at most. Instances shrink to an eleventh,
-     * services to a fifteenth, the JSON of 50,000 instances that differ in one digit to a 57th; a
-     * bomb to a thousandth.
-     */
-    static final int MAX_RATIO = 200;
-
-    /** What an archive may unpack to whatever its size. */
-    private static final int SMALL_BODY = 1024 * 1024;
-
-    /** The same of files, which are no tree; a new database has megabytes of zeros. */
-    private static final int SMALL_FILES = 64 * 1024 * 1024;
-
     private static final int CHUNK = 8 * 1024;
     private static final Pattern CHECKSUM = Pattern.compile("\"check[sS]um\"\\s*:\\s*\"([^\"]+)\"");
 
@@ -115,7 +102,8 @@ public record SnapshotArchive(String fileName, String entryName, String checksum
     }
 
     /**
-     * The body inside an archive: all its entries, one after the other.
+     * The body inside an archive: all its entries, one after the other. Its size is bounded, not
+     * how far it had shrunk: records that repeat themselves shrink as a bomb does.
      *
      * @param fileMeta text that JRaft kept beside the file; an empty one skips the check, as on
      *     real nodes
@@ -124,7 +112,7 @@ public record SnapshotArchive(String fileName, String entryName, String checksum
         return Decoded.of(
                 () -> {
                     check(archive, fileMeta);
-                    return inflate(archive, most(archive, SMALL_BODY));
+                    return inflate(archive, SnapshotBodies.MAX_BYTES);
                 });
     }
 
@@ -137,13 +125,8 @@ public record SnapshotArchive(String fileName, String entryName, String checksum
                 () -> {
                     check(archive, fileMeta);
                     return Collections.unmodifiableSortedMap(
-                            inflateFiles(archive, most(archive, SMALL_FILES)));
+                            inflateFiles(archive, SnapshotBodies.MAX_BYTES));
                 });
-    }
-
-    /** Most bytes that an archive of that size may unpack to. */
-    private static int most(byte[] archive, int small) {
-        return (int) Math.min(SnapshotBodies.MAX_BYTES, small + (long) MAX_RATIO * archive.length);
     }
 
     private static void check(byte[] archive, String fileMeta) {

@@ -45,7 +45,6 @@ final class HostileSizes {
         say("honest", SnapshotBodies.decodeInstances(honest));
     }
 
-    /** Past the bound on how far an archive unpacks, which a few random bytes in it lift. */
     private static void feed(String name, byte[] body) {
         say(name, SnapshotBodies.decodeInstances(body));
     }

@@ -33,7 +33,6 @@ class PayloadLimitsTest {
                         Map.entry(
                                 "Hessian.Limits.SNAPSHOT",
                                 (long) Hessian.Limits.SNAPSHOT.maxElements()),
-                        Map.entry("SnapshotArchive.MAX_RATIO", (long) SnapshotArchive.MAX_RATIO),
                         Map.entry(
                                 "SnapshotArchive.MAX_ENTRIES", (long) SnapshotArchive.MAX_ENTRIES),
                         Map.entry("SnapshotArchive.MAX_FILES", (long) SnapshotArchive.MAX_FILES),

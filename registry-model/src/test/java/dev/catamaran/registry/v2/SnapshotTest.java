@@ -205,7 +205,10 @@ class SnapshotTest {
         byte[] archive = SnapshotArchive.INSTANCES.pack(body);
 
         assertThat(archive).hasSizeLessThan(64 * 1024);
-        assertThat(refusal(SnapshotArchive.unpack(archive, ""))).contains("unpacks to over");
+        byte[] unpacked = SnapshotArchive.unpack(archive, "").orThrow();
+        Hessian.Limits limits = Hessian.Limits.snapshot(256L << 20);
+        assertThat(refusal(Decoded.of(() -> Hessian.read(unpacked, limits, "instances"))))
+                .contains("memory");
     }
 
     @Test
@@ -225,6 +228,21 @@ class SnapshotTest {
                                 .orThrow())
                 .hasSize(many.size());
         assertThat(SnapshotArchive.KEY_VALUES.unpackFiles(files, "").value()).isPresent();
+    }
+
+    /** They shrink as a bomb does, and each of them was acknowledged. */
+    @Test
+    void takesInstancesWhoseLabelsRepeatThemselves() {
+        List<InstanceRecord> few = new ArrayList<>();
+        for (int port = 1; port <= 8; port++) {
+            InstanceKey key = new InstanceKey(VIA_FOREIGN.service(), "10.0.0.7", port, "");
+            few.add(InstanceRecord.persistent(key, 1, true, Map.of("k", "a".repeat(400_000))));
+        }
+        byte[] archive = SnapshotArchive.INSTANCES.pack(SnapshotBodies.encodeInstances(few));
+
+        byte[] body = SnapshotArchive.unpack(archive, "").orThrow();
+
+        assertThat(SnapshotBodies.decodeInstances(body).orThrow()).isEqualTo(few);
     }
 
     private static String refusal(Decoded<?> decoded) {

@@ -43,6 +43,15 @@ interface GroupState {
      */
     record SnapshotFile(byte[] bytes, String userMeta) {}
 
+    /** A snapshot that this member would not load: the log must not be cut for it. */
+    final class SnapshotTooLargeException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        SnapshotTooLargeException(String message) {
+            super(message);
+        }
+    }
+
     /** A committed entry that says nothing this group understands. */
     final class UnreadableEntryException extends Exception {
         private static final long serialVersionUID = 1L;

@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.google.protobuf.ByteString;
 import dev.catamaran.registry.v2.LogEntries;
 import dev.catamaran.server.stack.jraft.GroupState.SnapshotFile;
+import dev.catamaran.server.stack.jraft.GroupState.SnapshotTooLargeException;
 import dev.catamaran.server.stack.jraft.GroupState.UnreadableEntryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -147,6 +148,9 @@ final class GroupStateMachine extends StateMachineAdapter {
             return writer.addFile(state.snapshotFileName(), meta)
                     ? Status.OK()
                     : new Status(RaftError.EIO, "snapshot of %s has no place", group);
+        } catch (SnapshotTooLargeException e) {
+            LOG.error("snapshot-too-large group={} because=\"{}\"", group, e.getMessage());
+            return new Status(RaftError.EBUSY, "%s", e.getMessage());
         } catch (Exception e) {
             LOG.error("snapshot not saved group={}", group, e);
             return new Status(RaftError.EIO, "snapshot of %s: %s", group, e);

@@ -167,6 +167,7 @@ final class KeyValuesState implements RegistryGroupState {
         return () -> {
             SortedMap<String, byte[]> files = new TreeMap<>();
             captured.forEach((key, datum) -> files.put(key, datum.encode().getBytes(UTF_8)));
+            Payloads.requireLoadable(files.values().stream().mapToLong(file -> file.length).sum());
             byte[] packed = SnapshotArchive.KEY_VALUES.packFiles(files);
             return new SnapshotFile(packed, SnapshotArchive.KEY_VALUES.metaOf(packed));
         };

@@ -4,7 +4,9 @@ import com.alibaba.nacos.consistency.entity.WriteRequest;
 import com.google.protobuf.ByteString;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.v2.SnapshotArchive;
+import dev.catamaran.registry.v2.SnapshotBodies;
 import dev.catamaran.server.stack.jraft.GroupState.SnapshotFile;
+import dev.catamaran.server.stack.jraft.GroupState.SnapshotTooLargeException;
 import dev.catamaran.server.stack.jraft.GroupState.UnreadableEntryException;
 import java.io.IOException;
 
@@ -37,7 +39,22 @@ final class Payloads {
                 "group " + request.getGroup() + " has no operation " + request.getOperation());
     }
 
-    static SnapshotFile pack(SnapshotArchive archive, byte[] body) {
+    /** Refuses a snapshot that unpacks to more than this member takes at its next start. */
+    static void requireLoadable(long bytes) throws SnapshotTooLargeException {
+        if (bytes > SnapshotBodies.MAX_BYTES) {
+            throw new SnapshotTooLargeException(
+                    "the snapshot has "
+                            + bytes
+                            + " bytes, and this member loads "
+                            + SnapshotBodies.MAX_BYTES
+                            + " at most: its log is kept instead. Start it with a larger heap,"
+                            + " or remove records");
+        }
+    }
+
+    static SnapshotFile pack(SnapshotArchive archive, byte[] body)
+            throws SnapshotTooLargeException {
+        requireLoadable(body.length);
         byte[] packed = archive.pack(body);
         return new SnapshotFile(packed, archive.metaOf(packed));
     }
