@@ -58,8 +58,7 @@ sealed interface GroupOrder {
 
     /** What to do on a command with one address or several. */
     static GroupOrder of(String command, List<String> peers, Facts facts) {
-        Optional<String> noAddress =
-                peers.stream().filter(peer -> !new PeerId().parse(peer)).findFirst();
+        Optional<String> noAddress = peers.stream().filter(peer -> !isAddress(peer)).findFirst();
         if (noAddress.isPresent()) {
             return new Refused(noAddress.get() + " is no address; name ip:port of the raft port");
         }
@@ -75,6 +74,12 @@ sealed interface GroupOrder {
                                     + " is lost");
             default -> new Refused("Not support command : " + command);
         };
+    }
+
+    /** Voters are compared as texts here, so each has one spelling; JRaft takes several. */
+    private static boolean isAddress(String text) {
+        PeerId peer = new PeerId();
+        return peer.parse(text) && peer.getEndpoint().toString().equals(text);
     }
 
     private static GroupOrder snapshot(List<String> peers, Facts facts) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerFilter implements ServerInterceptor {
 
+    private final boolean membersOnly;
     private final Supplier<Set<InetAddress>> addresses;
     private final Supplier<Electorate> electorate;
     private final Supplier<String> cluster;
@@ -35,14 +36,17 @@ final class PeerFilter implements ServerInterceptor {
     /**
      * A filter.
      *
+     * @param membersOnly whether the source address counts; the other doors always do
      * @param addresses IP addresses of those that may call now
      * @param electorate who may ask for what now
      * @param cluster id of the cluster that this member belongs to; empty text while there is none
      */
     PeerFilter(
+            boolean membersOnly,
             Supplier<Set<InetAddress>> addresses,
             Supplier<Electorate> electorate,
             Supplier<String> cluster) {
+        this.membersOnly = membersOnly;
         this.cluster = requireNonNull(cluster, "cluster is null");
         this.addresses = requireNonNull(addresses, "addresses is null");
         this.electorate = requireNonNull(electorate, "electorate is null");
@@ -51,7 +55,7 @@ final class PeerFilter implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
-        if (!isMember(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))) {
+        if (membersOnly && !isMember(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))) {
             refuse(call, "the source address is no member's that may call");
             return new ServerCall.Listener<>() {};
         }

@@ -98,8 +98,10 @@ final class RaftPort {
         Endpoint self = PeerAddresses.peer(settings.self()).getEndpoint();
         NodeManager.getInstance().addAddress(self);
         RpcServer opening = RpcFactoryHelper.rpcFactory().createRpcServer(self);
-        if (settings.access().membersOnly() && opening instanceof GrpcServer grpc) {
-            grpc.addServerInterceptor(new PeerFilter(this::callers, electorate, cluster));
+        if (opening instanceof GrpcServer grpc) {
+            grpc.addServerInterceptor(
+                    new PeerFilter(
+                            settings.access().membersOnly(), this::callers, electorate, cluster));
         }
         RaftRpcServerFactory.addRaftRequestProcessors(opening, core, cli);
         ConnectionOrder order = new ConnectionOrder(core);

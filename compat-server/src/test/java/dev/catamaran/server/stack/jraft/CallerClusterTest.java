@@ -64,6 +64,7 @@ class CallerClusterTest {
                 .start(new ClientCall.Listener<>() {}, new Metadata());
         PeerFilter filter =
                 new PeerFilter(
+                        true,
                         () -> Set.of(InetAddress.getLoopbackAddress()),
                         () -> new Electorate(List.of(), List.of(), false, Set.of()),
                         () -> cluster);

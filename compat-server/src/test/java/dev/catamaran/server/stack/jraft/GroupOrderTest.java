@@ -46,6 +46,16 @@ class GroupOrderTest {
         assertThat(order("removePeer", follower, GONE)).isEqualTo(new GroupOrder.Elsewhere(B));
     }
 
+    /** A real leader reads each of them as the address of that voter. */
+    @Test
+    void norIsItRemovedUnderAnotherSpelling() {
+        Facts follower = new Facts(A, Optional.of(B), ABC, Set.of(), ABC);
+
+        for (String spelling : List.of(C + ":0", C + "::5", C.replace(":", ":0"))) {
+            assertThat(refusal("removePeer", follower, spelling)).contains("is no address");
+        }
+    }
+
     @Test
     void aVoterIsRemovedOnlyWhenNobodyListsItAndAMajorityStays() {
         Set<String> four = Set.of(A, B, C, GONE);

@@ -81,13 +81,14 @@ class RefusalsTest {
     void onlyMembersAddressesMayCall() throws Exception {
         Set<InetAddress> members =
                 PeerAddresses.resolve(List.of("127.0.0.2:8848", "10.1.2.3:8848"));
-        PeerFilter filter = new PeerFilter(() -> members, () -> BEFORE, () -> "");
+        PeerFilter filter = new PeerFilter(true, () -> members, () -> BEFORE, () -> "");
 
         assertThat(filter.isMember(from(10, 1, 2, 3))).isTrue();
         assertThat(filter.isMember(from(127, 0, 0, 1))).isTrue();
         assertThat(filter.isMember(from(10, 1, 2, 4))).isFalse();
         PeerFilter remote =
                 new PeerFilter(
+                        true,
                         () -> PeerAddresses.resolve(List.of("10.1.2.3:8848")),
                         () -> BEFORE,
                         () -> "");
