@@ -188,6 +188,7 @@ final class Adoption {
     }
 
     private RealGroups.Look look() throws IOException {
+        RealGroups.checkLogs(raft);
         Path copies = note(home).resolveSibling("adoption-copies");
         HomeBackup.remove(copies);
         try {

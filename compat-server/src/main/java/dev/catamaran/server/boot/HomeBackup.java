@@ -7,6 +7,7 @@ import dev.catamaran.server.transition.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -99,9 +100,9 @@ final class HomeBackup {
 
     /** Copies a tree. Tables of RocksDB never change once written: they are linked. */
     static void copy(Path from, Path to) throws IOException {
-        for (Path path : tree(from)) {
+        for (Path path : tree(from, FileVisitOption.FOLLOW_LINKS)) {
             Path target = to.resolve(from.relativize(path).toString());
-            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.isDirectory(path)) {
                 Files.createDirectories(target);
             } else if (!name(path).endsWith(".sst") || !linked(path, target)) {
                 Files.copy(path, target);
@@ -115,7 +116,7 @@ final class HomeBackup {
     /** Whether the file could be linked; not every file system can. */
     private static boolean linked(Path path, Path target) throws IOException {
         try {
-            Files.createLink(target, path);
+            Files.createLink(target, path.toRealPath());
             return true;
         } catch (UnsupportedOperationException | java.nio.file.FileSystemException cannot) {
             Files.deleteIfExists(target);
@@ -133,8 +134,8 @@ final class HomeBackup {
         }
     }
 
-    private static List<Path> tree(Path root) throws IOException {
-        try (Stream<Path> all = Files.walk(root)) {
+    private static List<Path> tree(Path root, FileVisitOption... options) throws IOException {
+        try (Stream<Path> all = Files.walk(root, options)) {
             return all.toList();
         }
     }

@@ -156,6 +156,39 @@ class AdoptionTest {
     }
 
     @Test
+    void aHomeWhoseLogOfSwitchesWasCutIsRefused() throws IOException {
+        unpack("2.4.1-node1.zip");
+        Path file = home.resolve(PROTOCOL + "/raft/naming_persistent_service/log/000004.log");
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 100));
+
+        assertThat(refused(MEMBERS).what()).contains("naming_persistent_service ends within");
+    }
+
+    @Test
+    void aHomeOfALaterRocksDbIsRefusedAndNotTouched() throws IOException {
+        unpack("2.4.1-node1.zip");
+        Path log = home.resolve(PROTOCOL + "/raft/naming_service_metadata/log");
+        Files.writeString(log.resolve("OPTIONS-000009"), "[Version]\n  rocksdb_version=10.2.1\n");
+        Map<String, String> before = content(PROTOCOL);
+
+        assertThat(refused(MEMBERS).what()).contains("RocksDB 10.2.1", log.toString());
+        assertThat(content(PROTOCOL)).isEqualTo(before);
+        assertThat(HomeMarker.file(home)).doesNotExist();
+    }
+
+    @Test
+    void groupsThatAreLinkedFromAnotherDiskAreBackedUp(@TempDir Path disk) throws IOException {
+        unpack("2.4.1-node1.zip");
+        Map<String, String> before = content(PROTOCOL);
+        Path raft = home.resolve(PROTOCOL + "/raft");
+        Files.createSymbolicLink(raft, Files.move(raft, disk.resolve("raft")));
+
+        ready(MEMBERS).lock().close();
+
+        assertThat(content(BACKUP + "/protocol")).isEqualTo(before);
+    }
+
+    @Test
     void aHomeThatARealServerRunsOnIsRefused() throws IOException {
         unpack("2.0.3-node1.zip");
         Path file = home.resolve("data/protocol/raft/naming_service_metadata/log/LOCK");

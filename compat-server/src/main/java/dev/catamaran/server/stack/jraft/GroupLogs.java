@@ -3,7 +3,6 @@ package dev.catamaran.server.stack.jraft;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,8 +57,7 @@ final class GroupLogs {
      * @throws IOException with what to do, if its files are damaged
      */
     static void open(String group, Path folder, Opening opening) throws IOException {
-        refuseWithoutNewest(folder.resolve("log"));
-        Optional<String> torn = torn(folder.resolve("log"));
+        Optional<String> torn = check(folder.resolve("log"));
         try {
             opening.run();
         } catch (RuntimeException e) {
@@ -85,49 +83,48 @@ final class GroupLogs {
     }
 
     /**
-     * Refuses a log without the file that RocksDB writes its newest entries into: it would open one
-     * that ends where that file began, and say nothing. There always is one.
-     *
-     * @param log the folder of the log
-     */
-    static void refuseWithoutNewest(Path log) throws IOException {
-        if (!Files.exists(log.resolve("CURRENT"))) {
-            return;
-        }
-        try (DirectoryStream<Path> newest = Files.newDirectoryStream(log, "*.log")) {
-            if (!newest.iterator().hasNext()) {
-                throw new IOException(
-                        "the newest entries of a raft log are gone: there is no *.log file in "
-                                + log
-                                + ", where RocksDB keeps them. Something that cleans up or copies"
-                                + " may have left these files out: put them back. Otherwise, if a"
-                                + " majority of the other members runs, start this one on an empty"
-                                + " data folder");
-            }
-        }
-    }
-
-    /**
-     * What is torn off at the end of a log that can be opened all the same; empty if nothing is.
+     * Checks a log before it is opened.
      *
      * @param log the folder of the log, whose data stay as they are
+     * @return what is torn off at its end, with which it can be opened; empty if nothing is
+     * @throws IOException with what to do, if it would be opened shorter than it was written
      */
-    static Optional<String> torn(Path log) {
+    static Optional<String> check(Path log) throws IOException {
+        LogFiles.refuseLaterVersion(log);
+        LogFiles.refuseIncomplete(log);
         if (!Files.exists(log.resolve("CURRENT"))) {
             return Optional.empty();
         }
+        Optional<String> flaw = flaw(log, WALRecoveryMode.AbsoluteConsistency);
+        Optional<String> damage =
+                flaw.isPresent() && LogFiles.endsWithinWrite(log)
+                        ? flaw(log, WALRecoveryMode.TolerateCorruptedTailRecords)
+                        : flaw;
+        if (damage.isPresent()) {
+            throw new IOException(
+                    "the raft log in "
+                            + log
+                            + " is damaged or cannot be read ("
+                            + damage.get()
+                            + "). If a majority of the other members runs, start this one on an"
+                            + " empty data folder; otherwise put a backup back");
+        }
+        return flaw;
+    }
+
+    private static Optional<String> flaw(Path log, WALRecoveryMode mode) {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try (Options any = new Options();
                 ColumnFamilyOptions each = new ColumnFamilyOptions();
-                DBOptions strict =
-                        new DBOptions().setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)) {
+                DBOptions options = new DBOptions().setWalRecoveryMode(mode)) {
             List<ColumnFamilyDescriptor> families =
                     RocksDB.listColumnFamilies(any, log.toString()).stream()
                             .map(name -> new ColumnFamilyDescriptor(name, each))
                             .toList();
-            RocksDB whole = RocksDB.openReadOnly(strict, log.toString(), families, handles);
-            handles.forEach(ColumnFamilyHandle::close);
-            whole.close();
+            try (RocksDB whole = RocksDB.openReadOnly(options, log.toString(), families, handles)) {
+                // opening does not read the entries in the tables
+                whole.verifyChecksum();
+            }
             return Optional.empty();
         } catch (RocksDBException e) {
             return Optional.of(String.valueOf(e.getMessage()));

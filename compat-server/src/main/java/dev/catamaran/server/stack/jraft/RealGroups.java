@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * The groups of the registry as a real 2.x server left them, read before a member opens them. Only
- * copies are opened: RocksDB writes into what it opens, and a newer one for good.
+ * copies are opened for writing: RocksDB writes into what it opens, and a newer one for good.
  */
 public final class RealGroups {
 
@@ -79,6 +79,28 @@ public final class RealGroups {
                 Math.toIntExact(groups.registry.table().instanceCount()),
                 groups.registry.overrides().records().size(),
                 groups.unreadable);
+    }
+
+    /**
+     * Checks the logs of all groups that a member would open, reading only.
+     *
+     * @param raft the folder of a real server's groups
+     * @throws IOException with what to do, if one is not whole or of a later RocksDB
+     */
+    public static void checkLogs(Path raft) throws IOException {
+        for (String name : Groups.REGISTRY) {
+            Optional<String> torn = GroupLogs.check(raft.resolve(name).resolve("log"));
+            if (torn.isPresent()) {
+                throw new IOException(
+                        "the log of "
+                                + name
+                                + " ends within an entry ("
+                                + torn.get()
+                                + "): the home was copied while its server ran, or the power went"
+                                + " off. Copy it again, or start the real server on it once, and"
+                                + " stop it");
+            }
+        }
     }
 
     /** Names of the groups that a look must find. */
@@ -132,17 +154,6 @@ public final class RealGroups {
             throws IOException {
         ConfigurationManager configurations = new ConfigurationManager();
         GroupLogs.prepare();
-        GroupLogs.refuseWithoutNewest(log);
-        Optional<String> torn = GroupLogs.torn(log);
-        if (torn.isPresent()) {
-            throw new IOException(
-                    "the log of "
-                            + name
-                            + " ends within an entry ("
-                            + torn.get()
-                            + "): the home was copied while its server ran, or the power went off."
-                            + " Copy it again, or start the real server on it once, and stop it");
-        }
         LogStorageOptions options = new LogStorageOptions();
         options.setGroupId(name);
         options.setConfigurationManager(configurations);

@@ -16,12 +16,14 @@ import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -71,10 +73,10 @@ class GroupLogsTest {
     void anEndThatAPowerCutToreOffIsNoDamage() throws IOException {
         Path file = newest();
         byte[] bytes = Files.readAllBytes(file);
-        assertThat(GroupLogs.torn(folder.resolve("log"))).isEmpty();
+        assertThat(GroupLogs.check(folder.resolve("log"))).isEmpty();
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 20));
 
-        assertThat(GroupLogs.torn(folder.resolve("log"))).isPresent();
+        assertThat(GroupLogs.check(folder.resolve("log"))).isPresent();
 
         LogStorage log = storage();
         assertThat(log.init(options())).isTrue();
@@ -82,10 +84,104 @@ class GroupLogsTest {
         log.shutdown();
     }
 
+    /** RocksDB notices it only when that entry is read, and the member has voted by then. */
+    @Test
+    void aLogWithABrokenByteInATableIsNotOpened() throws IOException {
+        assertThat(lastIndex()).isEqualTo(ENTRIES);
+        for (Path table : files("*.sst")) {
+            byte[] bytes = Files.readAllBytes(table);
+            for (int at = 0; at < bytes.length / 2; at++) {
+                bytes[at] ^= 1;
+            }
+            Files.write(table, bytes);
+        }
+
+        assertRefused("is damaged");
+    }
+
+    /** RocksDB takes a record that is longer than its file for a torn end. */
+    @Test
+    void aBrokenLengthBeforeWholeEntriesIsNoTornEnd() throws IOException {
+        int lastBlock = 32 * 1024;
+        byte[] bytes = Files.readAllBytes(newest());
+        bytes[lastBlock + 5] ^= 0x40;
+        Files.write(newest(), bytes);
+
+        assertRefused("is damaged");
+    }
+
+    @Test
+    void aLogIsOpenedWhereverItsLastWriteWasTorn() throws IOException {
+        byte[] bytes = Files.readAllBytes(newest());
+        for (int length : List.of(bytes.length - 1, 32 * 1024 + 3, 32 * 1024, 7, 3, 0)) {
+            Files.write(newest(), Arrays.copyOf(bytes, length));
+            AtomicBoolean opened = new AtomicBoolean();
+            GroupLogs.open("group", folder, () -> opened.set(true));
+            assertThat(opened).isTrue();
+        }
+    }
+
+    @Test
+    void aLogWithoutTheFileThatNamesItsPartsIsNotBegunAnew() throws IOException {
+        assertThat(lastIndex()).isEqualTo(ENTRIES);
+        Files.delete(folder.resolve("log/CURRENT"));
+
+        assertRefused("no file CURRENT");
+    }
+
+    /** What copies a home may take a folder of this name for one of texts. */
+    @Test
+    void aGroupThatHasVotedIsNotOpenedWithoutItsLog() throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("meta-data")).resolve("raft_meta"));
+        Files.move(folder.resolve("log"), folder.resolve("elsewhere"));
+
+        assertRefused("no folder");
+    }
+
+    @Test
+    void aLogOfALaterRocksDbIsRefusedWithBothVersions() throws IOException {
+        for (Path options : files("OPTIONS-*")) {
+            Files.writeString(
+                    options,
+                    Files.readString(options)
+                            .replaceAll("rocksdb_version=.*", "rocksdb_version=10.2.1"));
+        }
+
+        assertRefused("RocksDB 10.2.1", RocksDB.rocksdbVersion().toString());
+    }
+
+    private void assertRefused(String... words) {
+        assertThatThrownBy(
+                        () -> {
+                            throw new AssertionError("opened, ending at " + lastIndex());
+                        })
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(words);
+    }
+
+    /** Opens the log as a member does, which moves its newest entries into a table. */
+    private long lastIndex() throws IOException {
+        LogStorage log = storage();
+        GroupLogs.open("group", folder, () -> assertThat(log.init(options())).isTrue());
+        try {
+            return log.getLastLogIndex();
+        } finally {
+            log.shutdown();
+        }
+    }
+
+    private List<Path> files(String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("log"), glob)) {
+            files.forEach(found::add);
+        }
+        return found;
+    }
+
     /** What cleans up by file names takes them for text. */
     @Test
     void aLogWithoutItsNewestFileIsNotOpened() throws IOException {
-        GroupLogs.refuseWithoutNewest(folder.resolve("log"));
+        GroupLogs.check(folder.resolve("log"));
         Files.delete(newest());
 
         assertThatThrownBy(() -> GroupLogs.open("group", folder, () -> {}))
@@ -101,6 +197,7 @@ class GroupLogsTest {
     void theLogOfAnOlderServerCanBeCut() throws Exception {
         unzip("/real/log-of-2.1.2.zip", folder.resolve("usual"));
         unzip("/real/log-of-2.1.2.zip", folder.resolve("ours"));
+        assertThat(GroupLogs.check(folder.resolve("ours"))).isEmpty();
 
         try (DBOptions usual = new DBOptions();
                 DBOptions ours = GroupLogs.options()) {
