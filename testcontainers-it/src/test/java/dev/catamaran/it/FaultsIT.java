@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,8 @@ class FaultsIT {
             }
         }
         assertNothingIsLost(withClocks.orElse(server), steps);
+        Assumptions.assumeTrue(
+                withClocks.isPresent(), "all passed but steps of clocks, which need gcc");
     }
 
     private void assertNothingIsLost(LaunchSpec server, List<Step> steps) throws IOException {

@@ -50,6 +50,10 @@ class HandoverIT {
 
     private static final String CHECK_TIMES = "5";
 
+    /** Beside the metadata. Health is not among them: real servers find it out anew. */
+    private static final List<String> FIELDS =
+            List.of("ip", "port", "clusterName", "instanceId", "weight", "enabled", "ephemeral");
+
     private enum Home {
         KEPT,
         EMPTY
@@ -63,7 +67,14 @@ class HandoverIT {
 
     @ParameterizedTest
     @Tag("full")
-    @CsvSource({"2.2.3, KEPT", "2.2.3, EMPTY", "2.4.3, KEPT", "2.4.3, EMPTY", "2.5.0, EMPTY"})
+    @CsvSource({
+        "2.2.3, KEPT",
+        "2.2.3, EMPTY",
+        "2.4.3, KEPT",
+        "2.4.3, EMPTY",
+        "2.5.0, KEPT",
+        "2.5.0, EMPTY"
+    })
     void aThousandInstancesAreEqualOnEveryRealServer(String version, Home home) throws Exception {
         handOver(version, List.of(home, home, home), 1_000);
     }
@@ -186,7 +197,9 @@ class HandoverIT {
                     .pollDelay(Duration.ZERO)
                     .ignoreExceptions()
                     .until(() -> api.send("POST", "/v1/ns/instance", instance).isOk());
-            listed.add(ip + " weight=" + (1 + i % 9) + ".0 n=" + i);
+            listed.add(
+                    "%s 80 DEFAULT %s#80#DEFAULT#many@@many %d.0 true false {\"n\":\"%d\"}"
+                            .formatted(ip, ip, 1 + i % 9, i));
         }
         return List.copyOf(listed);
     }
@@ -205,11 +218,13 @@ class HandoverIT {
         List<String> listed = new ArrayList<>();
         for (JsonNode host : JsonMapper.shared().readTree(reply.text()).path("hosts")) {
             listed.add(
-                    host.path("ip").asString("")
-                            + " weight="
-                            + host.path("weight").asDouble(-1)
-                            + " n="
-                            + host.path("metadata").path("n").asString(""));
+                    String.join(
+                                    " ",
+                                    FIELDS.stream()
+                                            .map(field -> host.path(field).asString(""))
+                                            .toList())
+                            + " "
+                            + host.path("metadata"));
         }
         return listed.stream().sorted().toList();
     }

@@ -48,7 +48,7 @@ class JoiningIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.1.2", "2.2.3", "2.5.0"})
+    @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.3.2", "2.4.3", "2.5.0"})
     void twoOfOursJoinOneRealServer(String version) throws Exception {
         join(version, 2);
     }

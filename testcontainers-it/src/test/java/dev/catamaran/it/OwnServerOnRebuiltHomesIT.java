@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,25 @@ class OwnServerOnRebuiltHomesIT {
                     "REBUILT two of three %s homes and an empty one on our own server: phase %s,"
                             + " %d s until all three said all%n",
                     version, begins, Duration.ofNanos(System.nanoTime() - started).toSeconds());
+        }
+    }
+
+    /** These homes hold overrides too; what is expected is what their servers answered. */
+    @Test
+    void saysOnHomesOf241WhatTheirServersSaid() throws Exception {
+        List<Path> homes = GoldenHomes.unpack("2.4.1", folder);
+        List<String> now = Addresses.free(3);
+        new ToolRun(folder, Optional.of(GoldenHomes.rocksdbOfOurs()))
+                .planned(ToolRun.maps(GoldenHomes.MEMBERS, now), homes);
+        CatamaranServer ours =
+                new CatamaranServer(Distribution.here().server(), List.of())
+                        .setting("catamaran.config-group", "give-up");
+        try (ServerCluster cluster = ClusterPlan.of(ours, 3).onHomes(homes).at(now).prepare()) {
+            cluster.start();
+            for (ServerNode node : cluster.nodes()) {
+                node.awaitUp(UP);
+            }
+            LiveClusters.assertAllSay(cluster, GoldenHomes.said241());
         }
     }
 

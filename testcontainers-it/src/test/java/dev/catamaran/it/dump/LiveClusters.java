@@ -3,6 +3,7 @@ package dev.catamaran.it.dump;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
@@ -60,7 +61,8 @@ public final class LiveClusters {
     /** The same of one member. */
     public static void assertSaysAfterStart(ServerNode node, RegistryDump expected)
             throws IOException {
-        assertSays(node, expected, LiveClusters::isTakenForEphemeral);
+        boolean real = !(node.kind() instanceof CatamaranServer);
+        assertSays(node, expected, difference -> real && isTakenForEphemeral(difference));
         List<String> left =
                 new LiveDump(node.api(), GoldenLoad.groups()).read().differencesTo(expected);
         if (!left.isEmpty()) {
