@@ -5,6 +5,7 @@ import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.BelongingLook;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.MemberListWatch;
 import dev.catamaran.server.member.MemberReporter;
@@ -114,7 +115,15 @@ class MemberBeans {
                                                 left ->
                                                         roster.isHeard(left)
                                                                 ? roster.agreement().keepersOf(left)
-                                                                : List.of())));
+                                                                : List.of(),
+                                                left -> needsVoteOf(left, roster))));
+    }
+
+    private static boolean needsVoteOf(String member, MemberRoster roster) {
+        return roster.members().stream()
+                .filter(MemberInfo::self)
+                .flatMap(self -> self.said().stream())
+                .anyMatch(own -> roster.agreement().needsVoteOf(member, own.raft()));
     }
 
     /** Of two members both are a majority, from the moment on in which the second is listed. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.ReportJson.Report;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,6 +78,43 @@ public final class Agreement {
                 .filter(report -> !report.struck().equals(Optional.of(member)))
                 .map(Report::address)
                 .toList();
+    }
+
+    /**
+     * Whether the raft groups would lose their majority with a member that follows their leaders
+     * now. Never once another member has let it go: that one waits for this one to do the same.
+     *
+     * @param own the groups as this member sees them
+     */
+    public boolean needsVoteOf(String member, Map<String, RaftView> own) {
+        Membership now = list.get();
+        List<Report> others =
+                living.get().stream()
+                        .filter(address -> !address.equals(now.self()))
+                        .flatMap(address -> said.apply(address).stream())
+                        .toList();
+        if (!now.real().isEmpty()
+                || others.stream().anyMatch(report -> !report.listed().contains(member))) {
+            return false;
+        }
+        Map<String, Map<String, RaftView>> views = new TreeMap<>(Map.of(now.self(), own));
+        others.forEach(report -> views.put(report.address(), report.raft()));
+        Map<String, RaftView> leaving = views.remove(member);
+        int half = (now.listed().size() - 1) / 2;
+        return leaving != null
+                && leaving.keySet().stream()
+                        .filter(group -> follows(leaving, group))
+                        .anyMatch(
+                                group ->
+                                        views.values().stream()
+                                                        .filter(view -> follows(view, group))
+                                                        .count()
+                                                <= half);
+    }
+
+    private static boolean follows(Map<String, RaftView> views, String group) {
+        RaftView view = views.get(group);
+        return view != null && !view.leader().isEmpty();
     }
 
     /**

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * A member list as a person or a tool wrote it (spec: jraft-groups 6.1). Pure.
  *
  * @param addresses those that can be read, without doubles, sorted as text
- * @param problems what is wrong with the others, one line each; a list with any is not to be used
+ * @param problems what is wrong with the others, a line for each of the first; a list with any is
+ *     not to be used
  */
 public record MemberListText(List<String> addresses, List<String> problems) {
 
@@ -26,6 +27,11 @@ public record MemberListText(List<String> addresses, List<String> problems) {
     private static final int LOWEST_PORT = 1001;
 
     private static final int HIGHEST_PORT = 65_535 - 1001;
+
+    /** A whole web page may stand where a list was expected; its beginning tells as much. */
+    private static final int MAX_PROBLEMS = 5;
+
+    private static final int MAX_QUOTED = 80;
 
     public MemberListText {
         addresses = List.copyOf(addresses);
@@ -63,12 +69,21 @@ public record MemberListText(List<String> addresses, List<String> problems) {
         List<String> problems = new ArrayList<>();
         for (String text : texts) {
             if (!isAddress(text)) {
-                problems.add("member '" + text + "' in " + origin + " is not " + FORM);
+                problems.add("member '" + shortened(text) + "' in " + origin + " is not " + FORM);
             } else if (!members.add(text)) {
                 problems.add("member " + text + " stands twice in " + origin);
             }
         }
+        int more = problems.size() - MAX_PROBLEMS;
+        if (more > 0) {
+            problems.subList(MAX_PROBLEMS, problems.size()).clear();
+            problems.add(more + " more in " + origin + " are wrong");
+        }
         return new MemberListText(List.copyOf(members), problems);
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }
 
     /** Whether members can know each other by this text. */

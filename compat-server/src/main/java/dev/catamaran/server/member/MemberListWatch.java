@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ public final class MemberListWatch implements AutoCloseable {
     private final Supplier<SortedMap<String, List<String>>> others;
     private final Function<String, Optional<String>> apart;
     private final Function<String, List<String>> keepers;
+    private final Predicate<String> needed;
     private final ScheduledExecutorService thread;
     private Optional<String> before = Optional.empty();
 
@@ -42,6 +44,7 @@ public final class MemberListWatch implements AutoCloseable {
      * @param apart why this member cannot live with one that comes; asks that one, and is empty if
      *     nothing speaks against it
      * @param keepers who goes on with one that leaves although it answers; nobody if it does not
+     * @param needed whether those that stay would have no majority without one that leaves
      */
     public MemberListWatch(
             MemberList list,
@@ -49,7 +52,9 @@ public final class MemberListWatch implements AutoCloseable {
             ListSource source,
             Supplier<SortedMap<String, List<String>>> others,
             Function<String, Optional<String>> apart,
-            Function<String, List<String>> keepers) {
+            Function<String, List<String>> keepers,
+            Predicate<String> needed) {
+        this.needed = requireNonNull(needed, "needed is null");
         this.apart = requireNonNull(apart, "apart is null");
         this.keepers = requireNonNull(keepers, "keepers is null");
         this.list = requireNonNull(list, "list is null");
@@ -121,7 +126,11 @@ public final class MemberListWatch implements AutoCloseable {
                 keep(strange.get());
                 return;
             }
-            if (isKept(now.listed(), taken.next().listed())) {
+            Optional<String> left =
+                    now.listed().stream()
+                            .filter(one -> !taken.next().listed().contains(one))
+                            .findFirst();
+            if (isKept(left) || isNeeded(left)) {
                 return;
             }
             LOG.info("member-list {} members={}", taken.change(), taken.next().listed());
@@ -143,8 +152,7 @@ public final class MemberListWatch implements AutoCloseable {
      * Whether the others go on with a member that this list lacks, and that is there: a list that
      * went wrong on one machine would cut the two off from each other.
      */
-    private boolean isKept(List<String> before, List<String> next) {
-        Optional<String> left = before.stream().filter(one -> !next.contains(one)).findFirst();
+    private boolean isKept(Optional<String> left) {
         List<String> by = left.map(keepers).orElse(List.of());
         if (!by.isEmpty()) {
             keep(
@@ -157,6 +165,21 @@ public final class MemberListWatch implements AutoCloseable {
                     left);
         }
         return !by.isEmpty();
+    }
+
+    /** From the moment in which the list is taken, that member's vote is not heard any more. */
+    private boolean isNeeded(Optional<String> left) {
+        if (left.filter(needed).isEmpty()) {
+            return false;
+        }
+        keep(
+                "it lacks "
+                        + left.get()
+                        + ", without which the raft groups have no majority now: start those"
+                        + " that stay, and open the raft port between them (GET"
+                        + " /catamaran/v1/raft); this list is taken by itself then",
+                left);
+        return true;
     }
 
     private void keep(String because) {

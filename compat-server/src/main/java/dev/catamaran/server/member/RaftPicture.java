@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One raft group as all of its members together see it. Pure.
@@ -82,6 +83,14 @@ public record RaftPicture(
         return byGroup.entrySet().stream()
                 .map(group -> merge(group, peers, answering, expected))
                 .toList();
+    }
+
+    /** Addresses of the members that know no leader: whatever they answer, they give no vote. */
+    public Set<String> cutOff() {
+        return eyes.stream()
+                .filter(eye -> eye.view().leader().isEmpty())
+                .map(Eye::member)
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> peers(Collection<String> members) {

@@ -89,7 +89,8 @@ final class SceneReader {
                             Optional.of(picture.leader())
                                     .filter(leader -> !leader.isEmpty())
                                     .map(RaftPicture::member),
-                            picture.voters().stream().map(RaftPicture::member).toList()));
+                            picture.voters().stream().map(RaftPicture::member).toList(),
+                            picture.cutOff()));
         }
         return new Scene(
                 members.addresses(),

@@ -117,7 +117,9 @@ public sealed interface ScalePlan {
                     "name one of " + scene.listed());
         }
         Optional<ScalePlan> refused = majority(member, scene, stay);
-        refused = refused.or(() -> common(member, scene, stay, false));
+        refused =
+                refused.or(() -> common(member, scene, stay, false))
+                        .or(() -> cutOff(member, scene, stay));
         if (refused.isPresent()) {
             return refused.get();
         }
@@ -185,6 +187,24 @@ public sealed interface ScalePlan {
                                 // all that stay are there, and too few to agree without it
                                 + (silent.isEmpty() ? member : silent)
                                 + " first: without a majority nothing can be written"));
+    }
+
+    /** An answer over HTTP is no vote: those that stay must reach each other on the raft port. */
+    private static Optional<ScalePlan> cutOff(String member, Scene scene, List<String> stay) {
+        List<String> away = stay.stream().filter(one -> !scene.follows(one)).toList();
+        // nobody misses the vote of a dead member
+        if (!scene.seats().containsKey(member) || stay.size() - away.size() > stay.size() / 2) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                refuse(
+                        "majority-at-risk",
+                        "of those that stay "
+                                + away
+                                + " do not follow the leaders of the raft groups",
+                        "open the raft port (HTTP port - 1000) between the members, or wait for the"
+                                + " election; order this again when GET /catamaran/v1/raft shows"
+                                + " that they follow"));
     }
 
     /** What speaks against any change of the lists. */
@@ -264,7 +284,7 @@ public sealed interface ScalePlan {
 
     private static String heir(List<String> stay, Scene scene) {
         return stay.stream()
-                .filter(scene.seats()::containsKey)
+                .filter(scene::follows)
                 .min((a, b) -> Integer.compare(scene.leads(a).size(), scene.leads(b).size()))
                 .orElseThrow();
     }

@@ -28,10 +28,12 @@ public record Scene(
      *
      * @param leader who leads it; empty while nobody does
      * @param voters who votes in it, sorted
+     * @param cutOff members that answer, and know no leader of it
      */
-    public record Group(Optional<String> leader, List<String> voters) {
+    public record Group(Optional<String> leader, List<String> voters, Set<String> cutOff) {
         public Group {
             voters = voters.stream().sorted().toList();
+            cutOff = Set.copyOf(cutOff);
         }
     }
 
@@ -53,6 +55,14 @@ public record Scene(
                 .filter(group -> group.getValue().voters().contains(member))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Whether it answers, and follows the leader of each group that has one. */
+    boolean follows(String member) {
+        return seats.containsKey(member)
+                && groups.values().stream()
+                        .filter(group -> group.leader().isPresent())
+                        .noneMatch(group -> group.cutOff().contains(member));
     }
 
     /** Groups that this one leads. */

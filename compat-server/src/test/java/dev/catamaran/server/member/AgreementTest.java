@@ -6,9 +6,12 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.server.member.MemberRoster.Received;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,7 @@ class AgreementTest {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final AtomicLong nanos = new AtomicLong();
+    private final Set<String> cutOff = new HashSet<>();
 
     @Test
     void aPlanIsAgreedOnlyWhileEveryPlannedMemberNamesItNow() {
@@ -53,6 +57,30 @@ class AgreementTest {
         assertThat(a.agreement().keepersOf(C)).as("it is gone there").isEmpty();
     }
 
+    @Test
+    void aVoteIsNeededWhileTooFewOfThoseThatStayFollowALeader() {
+        MemberRoster a = goesBy(A, A, B, C);
+        take(a, goesBy(B, A, B, C).selfJson());
+        assertThat(a.agreement().needsVoteOf(B, groups(A))).as("the third is dead").isTrue();
+        assertThat(a.agreement().needsVoteOf(C, groups(A))).isFalse();
+
+        take(a, goesBy(C, A, B, C).selfJson());
+        assertThat(a.agreement().needsVoteOf(B, groups(A))).as("all follow").isFalse();
+
+        cutOff.add(C);
+        take(a, goesBy(C, A, B, C).selfJson());
+        assertThat(a.agreement().needsVoteOf(B, groups(A))).as("the third is cut off").isTrue();
+        assertThat(a.agreement().needsVoteOf(C, groups(A))).isFalse();
+
+        take(a, goesBy(C, A, C).selfJson());
+        assertThat(a.agreement().needsVoteOf(B, groups(A))).as("the third went ahead").isFalse();
+    }
+
+    private SortedMap<String, RaftView> groups(String member) {
+        String leader = cutOff.contains(member) ? "" : RaftPicture.peer(B);
+        return new TreeMap<>(Map.of("g", new RaftView(leader, List.of(), 1)));
+    }
+
     private MemberRoster goesBy(String self, String... addresses) {
         return roster(self, Optional.empty(), addresses);
     }
@@ -67,7 +95,7 @@ class AgreementTest {
                                 true,
                                 true,
                                 Optional.empty(),
-                                new TreeMap<>(),
+                                groups(self),
                                 LegacyNeighbour.EITHER,
                                 Belonging.UNTOLD,
                                 struck),

@@ -98,7 +98,8 @@ class ListStormTest {
                             storm,
                             () -> new TreeMap<>(),
                             comer -> Optional.empty(),
-                            left -> List.of())) {
+                            left -> List.of(),
+                            left -> false)) {
                 for (int look = 0; look < LOOKS; look++) {
                     List<String> before = list.get().listed();
                     if (look % 3 == 0) {

@@ -36,4 +36,15 @@ class MemberListTextTest {
                 .anyMatch(problem -> problem.contains("'b:88' in FILE is not IP:PORT"))
                 .anyMatch(problem -> problem.contains("a:8848 stands twice"));
     }
+
+    /** The problems go into the status and the log. */
+    @Test
+    void tellsOfAWholeWebPageInAFewLines() {
+        String page = "<b>".repeat(10_000) + "\n" + "<p>sorry</p>\n".repeat(999);
+
+        String told = String.join("; ", MemberListText.ofFile(page, 8848, "URL").problems());
+
+        assertThat(told.length()).isLessThan(1_000);
+        assertThat(told).contains("<p>sorry</p>", "995 more");
+    }
 }

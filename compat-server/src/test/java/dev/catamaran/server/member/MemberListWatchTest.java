@@ -32,6 +32,7 @@ class MemberListWatchTest {
     private final SortedMap<String, List<String>> othersGoBy = new TreeMap<>();
     private final Map<String, String> apart = new HashMap<>();
     private final List<String> keepers = new ArrayList<>();
+    private final List<String> needed = new ArrayList<>();
     private MemberListWatch watch;
 
     private void write(String text) throws IOException {
@@ -47,7 +48,8 @@ class MemberListWatchTest {
                             new ListFile(folder.resolve("cluster.conf"), 8848),
                             () -> othersGoBy,
                             comer -> Optional.ofNullable(apart.get(comer)),
-                            left -> keepers);
+                            left -> keepers,
+                            needed::contains);
             list.onChange(next -> told.add(next.listed()));
         }
         for (int i = 0; i < times; i++) {
@@ -154,7 +156,8 @@ class MemberListWatchTest {
                         new ListFile(folder.resolve("cluster.conf"), 8848),
                         () -> othersGoBy,
                         comer -> Optional.empty(),
-                        left -> List.of());
+                        left -> List.of(),
+                        left -> false);
         watch.look();
         watch.look();
 
@@ -177,12 +180,26 @@ class MemberListWatchTest {
                         new ListFile(folder.resolve("cluster.conf"), 8848),
                         () -> othersGoBy,
                         comer -> Optional.empty(),
-                        left -> List.of());
+                        left -> List.of(),
+                        left -> false);
         watch.look();
         watch.look();
 
         assertThat(mine.get().listed()).containsExactly(byAddress);
         assertThat(mine.refused().orElseThrow())
                 .contains(byName, byAddress, "are one member", "name it once");
+    }
+
+    @Test
+    void aMemberIsLetGoOnceThoseThatStayHaveAMajorityWithoutIt() throws IOException {
+        needed.add(B);
+        write(A + "\n");
+        look(2);
+        assertThat(list.get().listed()).containsExactly(A, B);
+        assertThat(list.refused().orElseThrow()).contains("lacks " + B, "no majority");
+
+        needed.clear();
+        look(1);
+        assertThat(list.get().listed()).containsExactly(A);
     }
 }

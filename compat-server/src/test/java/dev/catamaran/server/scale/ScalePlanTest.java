@@ -109,7 +109,7 @@ class ScalePlanTest {
                         two.listed(),
                         two.seats(),
                         Set.of(),
-                        new TreeMap<>(Map.of("g", new Group(Optional.of(A), THREE))));
+                        new TreeMap<>(Map.of("g", new Group(Optional.of(A), THREE, Set.of()))));
 
         Steps steps = (Steps) ScalePlan.leave(C, remembered);
 
@@ -186,6 +186,35 @@ class ScalePlanTest {
         assertThat(plans).isGreaterThan(1_000);
     }
 
+    /** Its HTTP port answers, its raft port is blocked. */
+    @Test
+    void countsNoVoteOfAMemberThatHearsNoLeader() {
+        Scene scene = cutOff(THREE, C);
+
+        assertThat(ScalePlan.leave(B, scene))
+                .isInstanceOfSatisfying(
+                        Refused.class,
+                        refused -> {
+                            assertThat(refused.rule()).isEqualTo("majority-at-risk");
+                            assertThat(refused.evidence()).contains(C);
+                            assertThat(refused.change()).contains("raft port");
+                        });
+        assertThat(ScalePlan.leave(C, scene)).isInstanceOf(Steps.class);
+    }
+
+    @Test
+    void handsNothingOverToAMemberThatHearsNoLeader() {
+        assertThat(((Steps) ScalePlan.leave(A, cutOff(FOUR, B))).heir()).contains(C);
+    }
+
+    private static Scene cutOff(List<String> listed, String member) {
+        return new Scene(
+                listed,
+                seats(listed, listed.toArray(String[]::new)),
+                Set.of(),
+                new TreeMap<>(Map.of("g", new Group(Optional.of(A), listed, Set.of(member)))));
+    }
+
     private static List<String> some(Random random) {
         return FOUR.stream().filter(one -> random.nextBoolean()).toList();
     }
@@ -215,6 +244,6 @@ class ScalePlanTest {
                 listed,
                 seats,
                 Set.of(),
-                new TreeMap<>(Map.of("g", new Group(Optional.of(A), listed))));
+                new TreeMap<>(Map.of("g", new Group(Optional.of(A), listed, Set.of()))));
     }
 }

@@ -33,7 +33,7 @@ record ListEdit(int defaultPort) {
         int comment = line.indexOf('#');
         String said = comment < 0 ? line : line.substring(0, comment);
         List<String> parts = new ArrayList<>(List.of(said.split(",", -1)));
-        if (!parts.removeIf(part -> names(part.trim(), member))) {
+        if (!parts.removeIf(part -> names(part.replace("\uFEFF", "").trim(), member))) {
             return line;
         }
         String rest = String.join(",", parts).strip();

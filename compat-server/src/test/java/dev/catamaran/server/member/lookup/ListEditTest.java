@@ -51,4 +51,10 @@ class ListEditTest {
         assertThat(list.isOurs()).isTrue();
         assertThat(new ListFile(link, 8848).isOurs()).isFalse();
     }
+
+    @Test
+    void findsAMemberBehindAByteOrderMark() {
+        assertThat(EDIT.without("\uFEFF10.0.0.1\r\n10.0.0.2\r\n", "10.0.0.1:8848"))
+                .isEqualTo("10.0.0.2\r\n");
+    }
 }
