@@ -40,6 +40,15 @@ record LiveNode(
                 && reasons.isEmpty();
     }
 
+    /** The address by which it lists itself; it may have been asked by another. */
+    String listedAs() {
+        return members.stream()
+                .filter(Member::self)
+                .map(Member::address)
+                .findFirst()
+                .orElse(address);
+    }
+
     static LiveNode silent(String address, String trouble) {
         return new LiveNode(
                 address,
@@ -95,6 +104,7 @@ record LiveNode(
      * @param standing how it stands there
      * @param moves the array of {@code /catamaran/v1/history}, oldest first
      * @param raft what {@code /catamaran/v1/raft} says in words; empty from an older member
+     * @param troubles what it finds wrong there with the groups that members of ours are in
      * @param differing where copies differ by {@code /catamaran/v1/copies}, one line each
      */
     record Spoken(
@@ -104,8 +114,11 @@ record LiveNode(
             Standing standing,
             List<Moved> moves,
             String raft,
+            List<GroupTrouble> troubles,
             List<String> differing) {
+
         Spoken {
+            troubles = List.copyOf(troubles);
             differing = List.copyOf(differing);
             moves = List.copyOf(moves);
             reasons = List.copyOf(reasons);
@@ -142,6 +155,9 @@ record LiveNode(
      * @param because why
      */
     record Moved(long revision, String at, String by, String where, String because) {}
+
+    /** What is wrong with one raft group, as {@code /catamaran/v1/raft} tells it. */
+    record GroupTrouble(String group, String id, String what, String advice) {}
 
     /** What real servers would do by their own code; docs/runbooks/beside-real-servers.md. */
     record Foretold(String check, String member, String evidence, String danger, String advice) {}

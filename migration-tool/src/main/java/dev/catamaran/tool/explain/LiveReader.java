@@ -10,6 +10,7 @@ import dev.catamaran.tool.explain.LiveNode.Upgrade;
 import dev.catamaran.tool.explain.NodeEvent.Member;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,9 +24,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Asks the servers of a running cluster, ours and real ones of 1.3 to 2.5, without changing any.
- */
+/** Asks the servers of a running cluster, ours and real ones up to 2.5, without changing any. */
 final class LiveReader {
 
     private static final int MAX_NODES = 64;
@@ -66,7 +65,15 @@ final class LiveReader {
             known.put(next.getAuthority(), node);
             for (Member member : node.members()) {
                 if (seen.add(member.address())) {
-                    waiting.add(URI.create(next.getScheme() + "://" + member.address()));
+                    String address = member.address();
+                    try {
+                        waiting.add(
+                                new URI(next.getScheme() + "://" + address).parseServerAuthority());
+                    } catch (URISyntaxException e) {
+                        known.put(
+                                address,
+                                LiveNode.silent(address, "it is no address: " + e.getReason()));
+                    }
                 }
             }
         }
@@ -112,6 +119,7 @@ final class LiveReader {
                             Optional.empty(),
                             member.path("self").asBoolean(false)));
         }
+        JsonNode raft = get(base, "/catamaran/v1/raft").map(Answer::body).orElse(json.nullNode());
         return new LiveNode(
                 base.getAuthority(),
                 Optional.empty(),
@@ -126,9 +134,8 @@ final class LiveReader {
                                 foretold(base),
                                 standing(status),
                                 moves(base),
-                                get(base, "/catamaran/v1/raft")
-                                        .map(answer -> text(answer.body(), "answer"))
-                                        .orElse(""),
+                                text(raft, "answer"),
+                                GroupRules.troubles(raft),
                                 differing(base))));
     }
 
@@ -249,6 +256,8 @@ final class LiveReader {
                     groups.putAll(groups(node.path("extendInfo").path("raftMetaData")));
                 }
             }
+        } else {
+            members.addAll(membersBefore13(base));
         }
         Optional<Answer> state = get(base, "/nacos/v1/console/server/state");
         if (state.isPresent() && !text(state.get().body(), "version").isEmpty()) {
@@ -260,6 +269,22 @@ final class LiveReader {
                         .map(answer -> upgrade(answer.body()));
         return new LiveNode(
                 address, Optional.empty(), version, members, groups, upgrade, Optional.empty());
+    }
+
+    /** Servers of 1.0 to 1.2 tell their list in the naming module only. */
+    private List<Member> membersBefore13(URI base) throws IOException {
+        return get(base, "/nacos/v1/ns/operator/servers").stream()
+                .flatMap(answer -> answer.body().path("servers").valueStream())
+                .filter(server -> server.has("key"))
+                .map(
+                        server ->
+                                new Member(
+                                        text(server, "key"),
+                                        server.path("alive").asBoolean(false) ? "UP" : "DOWN",
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        text(server, "key").equals(base.getAuthority())))
+                .toList();
     }
 
     /** Asked by its name, or through a load balancer, a server lists itself by another address. */

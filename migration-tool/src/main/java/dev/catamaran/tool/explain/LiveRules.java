@@ -44,6 +44,7 @@ final class LiveRules {
             raft(node, found);
         }
         found.addAll(OwnRules.findings(nodes));
+        found.addAll(GroupRules.findings(nodes));
         foretold(found);
         return found;
     }
@@ -78,8 +79,9 @@ final class LiveRules {
                         .filter(node -> node.trouble().isPresent())
                         .map(LiveNode::address)
                         .toList();
-        int answer = nodes.size() - silent.size();
-        return answer == 0 || answer > nodes.size() / 2
+        long all = nodes.stream().map(LiveNode::listedAs).distinct().count();
+        long answer = all - silent.size();
+        return answer == 0 || answer > all / 2
                 ? Optional.empty()
                 : Optional.of(
                         new Finding(
@@ -91,7 +93,7 @@ final class LiveRules {
                                 "only "
                                         + answer
                                         + " of "
-                                        + nodes.size()
+                                        + all
                                         + " members answer: nobody can be elected, and nothing can"
                                         + " be written",
                                 "what was acknowledged is held by a majority; it is safe as long as"

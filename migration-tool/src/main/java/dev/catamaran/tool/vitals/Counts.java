@@ -22,7 +22,8 @@ public record Counts(SortedMap<String, Long> services, SortedMap<String, Long> i
             "/nacos/v1/ns/catalog/services?withInstances=false&pageNo=1&pageSize=1"
                     + "&serviceNameParam=&groupNameParam=&namespaceId=public";
 
-    private static final String METRICS = "/nacos/v1/ns/operator/metrics";
+    /** From 2.0.4 on servers tell their figures only when asked so. */
+    private static final String METRICS = "/nacos/v1/ns/operator/metrics?onlyStatus=false";
 
     public Counts {
         services = Collections.unmodifiableSortedMap(new TreeMap<>(services));

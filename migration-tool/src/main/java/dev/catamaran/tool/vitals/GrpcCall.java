@@ -40,6 +40,7 @@ final class GrpcCall implements AutoCloseable {
 
     private static final String QUESTION = "ServerCheckRequest";
     private static final String ANSWER = "ServerCheckResponse";
+    private static final String REFUSAL = "ErrorResponse";
 
     private static final int METADATA = 2;
     private static final int BODY = 3;
@@ -67,7 +68,9 @@ final class GrpcCall implements AutoCloseable {
     /** Why nobody can speak to a server of 2.x there; empty if it answers as one. */
     Optional<String> checkServer(String host, int port) {
         Reply reply = ask(host, port);
-        return reply.trouble().isEmpty() && !reply.body().contains(ANSWER)
+        // one that does not serve now says so: the way to it is open
+        boolean server = reply.body().contains(ANSWER) || reply.body().contains(REFUSAL);
+        return reply.trouble().isEmpty() && !server
                 ? Optional.of("it speaks gRPC, but is no server of 2.x")
                 : reply.trouble();
     }

@@ -163,6 +163,8 @@ class ExamineTest {
                     "{\"phase\":\"JRAFT\",\"epoch\":3,\"ready\":false,\"identity\":\"own\","
                             + "\"outOfService\":\"[b] go by a list without it\",\"members\":[]}");
 
+            member.refuseClients();
+
             assertThat(examined(member)).containsExactly("member-out-of-service");
             assertThat(finding(member, "member-out-of-service").path("what").asString(""))
                     .endsWith("503: [b] go by a list without it");
@@ -172,18 +174,19 @@ class ExamineTest {
     @Test
     void namesServersThatDoNotListEquallyManyServices() throws Exception {
         String path = "/nacos/v1/ns/catalog/services";
+        // later servers of 2.x tell nothing but their status without it
+        String figures = "/nacos/v1/ns/operator/metrics?onlyStatus=false";
         try (FakeServer one = server("2.3.2").with(path, "{\"count\":20,\"serviceList\":[]}");
                 FakeServer other = server("2.3.2").with(path, "{\"count\":19}")) {
             assertThat(finding(one, "counts-differ", other).path("evidence").toString())
                     .contains(one.address() + ": 20 services", other.address() + ": 19 services");
             other.with(path, "{\"count\":20}");
-            one.with("/nacos/v1/ns/operator/metrics", "{\"status\":\"UP\",\"instanceCount\":100}");
-            other.with("/nacos/v1/ns/operator/metrics", "{\"status\":\"UP\",\"instanceCount\":3}");
+            one.with(figures, "{\"status\":\"UP\",\"instanceCount\":100}");
+            other.with(figures, "{\"status\":\"UP\",\"instanceCount\":3}");
             assertThat(finding(one, "counts-differ", other).path("evidence").toString())
                     .contains(other.address() + ": 3 instances")
                     .doesNotContain("in public");
-            other.with(
-                    "/nacos/v1/ns/operator/metrics", "{\"status\":\"UP\",\"instanceCount\":100}");
+            other.with(figures, "{\"status\":\"UP\",\"instanceCount\":100}");
             assertThat(ids(Explain.examine(at(one, other), Optional.empty())))
                     .doesNotContain("counts-differ");
         }

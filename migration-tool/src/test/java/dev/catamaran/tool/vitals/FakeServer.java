@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
@@ -49,6 +50,7 @@ public final class FakeServer implements AutoCloseable {
     private final HttpServer http;
     private volatile Duration ahead = Duration.ZERO;
     private volatile String secret = "";
+    private volatile String checkAnswer = "ServerCheckResponse";
 
     /** Answers at a free port and at those that belong to it, but for some. */
     public FakeServer(int... closedOffsets) throws Exception {
@@ -74,7 +76,7 @@ public final class FakeServer implements AutoCloseable {
         with("/nacos/v1/ns/service/list", "{\"count\":0,\"doms\":[]}");
     }
 
-    private static HttpAsyncServer grpc(int port, boolean raft)
+    private HttpAsyncServer grpc(int port, boolean raft)
             throws InterruptedException, ExecutionException {
         HttpAsyncServer server =
                 H2ServerBootstrap.bootstrap()
@@ -83,8 +85,8 @@ public final class FakeServer implements AutoCloseable {
                         // the one before at this port may have left connections that are ending
                         .setIOReactorConfig(
                                 IOReactorConfig.custom().setSoReuseAddress(true).build())
-                        .register("*", new ServerCheck(raft))
-                        .register(NAME, "*", new ServerCheck(raft))
+                        .register("*", new ServerCheck(raft, () -> checkAnswer))
+                        .register(NAME, "*", new ServerCheck(raft, () -> checkAnswer))
                         .create();
         server.start();
         server.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), URIScheme.HTTP)
@@ -93,7 +95,7 @@ public final class FakeServer implements AutoCloseable {
     }
 
     /** Says what real servers say to {@code ServerCheckRequest}, and refuses any other question. */
-    private record ServerCheck(boolean raft)
+    private record ServerCheck(boolean raft, Supplier<String> type)
             implements AsyncServerRequestHandler<Message<HttpRequest, byte[]>> {
 
         @Override
@@ -116,7 +118,7 @@ public final class FakeServer implements AutoCloseable {
             AsyncResponseBuilder answer = AsyncResponseBuilder.create(200);
             if (known) {
                 answer.setEntity(
-                        "\u0000…ServerCheckResponse{}", ContentType.create("application/grpc"));
+                        "\u0000…" + type.get() + "{}", ContentType.create("application/grpc"));
             } else {
                 // a method that a server does not have is refused without a body
                 answer.addHeader("content-type", "application/grpc").addHeader("grpc-status", "12");
@@ -133,6 +135,11 @@ public final class FakeServer implements AutoCloseable {
     public FakeServer with(String path, String text) {
         answers.put(path, text);
         return this;
+    }
+
+    /** Sends away whoever connects by gRPC, as one that does not serve now. */
+    public void refuseClients() {
+        checkAnswer = "ErrorResponse";
     }
 
     /** Lives in the future. */
@@ -157,7 +164,7 @@ public final class FakeServer implements AutoCloseable {
                 secret.isEmpty()
                         || java.util.Arrays.stream(request.getHeaders())
                                 .anyMatch(one -> one.toString().equals(secret));
-        String text = answers.get(path);
+        String text = answers.getOrDefault(request.getPath(), answers.get(path));
         if (path.endsWith("/service/list") && !inside) {
             response.setCode(403);
         } else if (text == null) {
