@@ -53,6 +53,10 @@ class AllUpIT {
             begin(cluster, version);
             awaitAllUp(cluster);
             watch(cluster, version);
+            // members in containers check nothing
+            if (all.get(2).startsWith("127.")) {
+                awaitOurShareChecked(cluster);
+            }
             for (ServerNode node : cluster.nodes()) {
                 node.stop();
                 node.start();
@@ -60,6 +64,11 @@ class AllUpIT {
                 awaitAllUp(cluster);
             }
             register(cluster, "again");
+            if (version.startsWith("2.0.")) {
+                for (ServerNode node : cluster.nodes().subList(0, 2)) {
+                    assertThat(new RealSeat(node).falls()).as("falls of %s", node).isZero();
+                }
+            }
         }
     }
 
@@ -153,6 +162,51 @@ class AllUpIT {
                     .ignoreExceptions()
                     .until(() -> listed(node, service) == expected);
         }
+    }
+
+    /**
+     * Nobody listens at these instances, and the real servers here check nothing: so just those
+     * turn unhealthy, on all three, that a real server takes for the share of ours.
+     */
+    private static void awaitOurShareChecked(ServerCluster cluster) throws IOException {
+        NacosApi real = cluster.node(0).api();
+        List<Integer> share = new ArrayList<>();
+        for (int port = 1; port <= 6; port++) {
+            Map<String, String> instance =
+                    Map.of(
+                            "serviceName",
+                            "checked",
+                            "ip",
+                            "127.0.0.1",
+                            "port",
+                            Integer.toString(port),
+                            "ephemeral",
+                            "false");
+            assertThat(real.send("POST", "/v1/ns/instance", instance).text()).isEqualTo("ok");
+            String owner = real.get("/v1/ns/operator/distro/client", instance).text();
+            if (owner.contains(cluster.node(2).address())) {
+                share.add(port);
+            }
+        }
+        assertThat(share).hasSize(2);
+        for (ServerNode node : cluster.nodes()) {
+            await(node + " knows what ours has checked")
+                    .atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(unhealthy(node)).isEqualTo(share));
+        }
+    }
+
+    private static List<Integer> unhealthy(ServerNode node) throws IOException {
+        String text =
+                node.api().get("/v1/ns/instance/list", Map.of("serviceName", "checked")).text();
+        return JsonMapper.shared()
+                .readTree(text)
+                .path("hosts")
+                .valueStream()
+                .filter(host -> !host.path("healthy").asBoolean(true))
+                .map(host -> host.path("port").asInt())
+                .sorted()
+                .toList();
     }
 
     private static int listed(ServerNode node, String service) throws IOException {

@@ -57,6 +57,8 @@ class FallenBackIT {
                     .contains("fell-back-on-unknown-version")
                     .contains(down.address())
                     .contains("set upgraded=true in its data/upgrade.state");
+            assertThat(Distribution.here().output("doctor", "--members", down.address()))
+                    .contains("modes-split", fallen.address() + " in 1.X");
 
             fallen.node().stop();
             Files.writeString(fallen.stateFile(), "upgraded=true\n");
