@@ -47,6 +47,13 @@ public final class NamesForm {
             ungrouped = List.copyOf(ungrouped);
         }
 
+        /** The same with services whose groups were found out. */
+        public Names with(List<ServiceKey> found) {
+            List<ServiceKey> all = new ArrayList<>(services);
+            all.addAll(found);
+            return new Names(all, deleted, whole, ungrouped);
+        }
+
         /** As the event of a member that was asked. */
         public Event.ServicesTold toldBy(String member) {
             return new Event.ServicesTold(member, services, deleted, whole, ungrouped);
@@ -112,6 +119,23 @@ public final class NamesForm {
                                     });
                     JsonNode own = json.path(PeerForm.EXTENSION);
                     return new Names(services, deleted, own.path(WHOLE).asBoolean(true), ungrouped);
+                });
+    }
+
+    /** Reads a real server's catalog of a namespace; names that cannot be keys are left out. */
+    public static Decoded<List<ServiceKey>> decodeCatalog(String namespace, byte[] body) {
+        return Decoded.of(
+                () -> {
+                    List<ServiceKey> services = new ArrayList<>();
+                    for (JsonNode one :
+                            Text.parse(Text.plain(body), "catalog").path("serviceList")) {
+                        String grouped =
+                                one.path("groupName").asString("")
+                                        + GROUP_SEPARATOR
+                                        + one.path("name").asString("");
+                        LegacyKey.parseListed(namespace, grouped).value().ifPresent(services::add);
+                    }
+                    return services;
                 });
     }
 

@@ -2,6 +2,7 @@ package dev.catamaran.server.stack.legacy;
 
 import dev.catamaran.legacyraft.core.Beat;
 import dev.catamaran.legacyraft.core.Change;
+import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Effect;
 import dev.catamaran.legacyraft.core.Event;
 import dev.catamaran.legacyraft.core.RaftPeer;
@@ -10,12 +11,18 @@ import dev.catamaran.legacyraft.wire.CommitForm;
 import dev.catamaran.legacyraft.wire.NamesForm;
 import dev.catamaran.legacyraft.wire.PeerForm;
 import dev.catamaran.legacyraft.wire.RefusalText;
+import dev.catamaran.legacyraft.wire.WireLimits;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -40,11 +47,24 @@ final class RaftCalls {
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** A new leader has 10 s for reading its voters, values included. */
+    private static final Duration CATALOG_TIMEOUT = Duration.ofSeconds(3);
+
     private static final byte[] NO_BODY = {};
+
+    /**
+     * Fetches under way to one member. A new leader asks for all keys at once: they would take
+     * every connection, and beats and commits would fail while they wait for one.
+     */
+    private static final int MAX_FETCHES = 16;
 
     private final MemberClient client;
     private final DatumReads reads;
     private final Consumer<Event> events;
+
+    /** By member, the fetches that no other one waits for. Loop thread only. */
+    private final Map<String, Deque<CompletableFuture<?>>> fetches = new HashMap<>();
 
     /** The last beat and its body: it goes to all members alike. Loop thread only. */
     private @Nullable Beat lastBeat;
@@ -184,14 +204,22 @@ final class RaftCalls {
         }
     }
 
+    /** One that waits fails with the one before it: the core asks for all again then. */
     private void fetch(Effect.Fetch fetch) {
-        reads.ofKeys(fetch.member(), fetch.keys())
-                .whenComplete(
-                        (datums, failure) ->
-                                events.accept(
-                                        failure == null
-                                                ? new Event.Fetched(fetch.fetchId(), datums)
-                                                : new Event.FetchFailed(fetch.fetchId())));
+        Deque<CompletableFuture<?>> open =
+                fetches.computeIfAbsent(fetch.member(), any -> new ArrayDeque<>());
+        open.removeIf(CompletableFuture::isDone);
+        CompletableFuture<?> turn =
+                open.size() < MAX_FETCHES ? CompletableFuture.completedFuture(true) : open.remove();
+        CompletableFuture<List<Datum>> read =
+                turn.thenCompose(any -> reads.ofKeys(fetch.member(), fetch.keys()));
+        open.add(read);
+        read.whenComplete(
+                (datums, failure) ->
+                        events.accept(
+                                failure == null
+                                        ? new Event.Fetched(fetch.fetchId(), datums)
+                                        : new Event.FetchFailed(fetch.fetchId())));
     }
 
     private void inventory(Effect.FetchInventory wanted) {
@@ -220,8 +248,24 @@ final class RaftCalls {
                         });
     }
 
+    /**
+     * Real servers name services without groups, and a key cannot be asked for without its group.
+     */
     private void told(String member, NamesForm.Names names) {
-        events.accept(names.toldBy(member));
+        CompletableFuture<NamesForm.Names> all = CompletableFuture.completedFuture(names);
+        for (String namespace :
+                names.ungrouped().stream().map(ServiceKey::namespace).distinct().toList()) {
+            all = all.thenCombine(catalog(member, namespace), NamesForm.Names::with);
+        }
+        all.thenAccept(found -> events.accept(found.toldBy(member)));
+    }
+
+    /** Empty if it is not told: it may need a login, and somebody has to lead all the same. */
+    private CompletableFuture<List<ServiceKey>> catalog(String member, String namespace) {
+        String path = ServiceNames.catalogPage(namespace, WireLimits.MAX_KEYS, 1);
+        return call("GET", member, path, JSON, NO_BODY, CATALOG_TIMEOUT)
+                .thenApply(answer -> NamesForm.decodeCatalog(namespace, answer.body()).orThrow())
+                .exceptionally(failure -> List.of());
     }
 
     private CompletableFuture<MemberResponse> call(

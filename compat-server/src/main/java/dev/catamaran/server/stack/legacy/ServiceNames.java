@@ -23,7 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class ServiceNames {
 
     private static final String CATALOG =
-            "/nacos/v1/ns/catalog/services?withInstances=false&hasIpCount=false&pageSize=500";
+            "/nacos/v1/ns/catalog/services?withInstances=false&hasIpCount=false";
+
+    private static final int PAGE_SIZE = 500;
 
     private final Source member;
     private final TreeSet<ServiceKey> services = new TreeSet<>();
@@ -77,12 +79,21 @@ final class ServiceNames {
         }
     }
 
+    /** Path and query of a page of a real server's catalog; the first one is 1. */
+    static String catalogPage(String namespace, int size, int page) {
+        return CATALOG
+                + "&pageSize="
+                + size
+                + "&namespaceId="
+                + URLEncoder.encode(namespace, StandardCharsets.UTF_8)
+                + "&pageNo="
+                + page;
+    }
+
     private void readCatalog(String namespace) throws IOException {
-        String path =
-                CATALOG + "&namespaceId=" + URLEncoder.encode(namespace, StandardCharsets.UTF_8);
         int read = 0;
         for (int page = 1; ; page++) {
-            JsonNode answer = json(path + "&pageNo=" + page);
+            JsonNode answer = json(catalogPage(namespace, PAGE_SIZE, page));
             JsonNode listed = answer.path("serviceList");
             for (JsonNode service : listed) {
                 add(
