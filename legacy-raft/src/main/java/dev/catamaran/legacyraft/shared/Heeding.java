@@ -107,6 +107,7 @@ final class Heeding {
             work.fromLeader = KeyMap.empty();
             work.progress.stopsAwaiting();
             work.doubts = KeyMap.empty();
+            work.verifiedBeats = 0;
             Quarantine.follows(work, peer.pledge().isEmpty());
             work.asked.clear();
             work.note("leader-followed leader=" + peer.ip() + " term=" + peer.term());
@@ -131,12 +132,12 @@ final class Heeding {
     private static void reconcile(Work work, Beat beat, Position leaders) {
         Set<String> listed = new HashSet<>();
         List<String> missing = new ArrayList<>();
-        List<String> lower = new ArrayList<>();
+        List<String> doubtful = new ArrayList<>();
         for (Beat.Item item : beat.items()) {
             listed.add(item.key());
             long own = work.held.datums().get(item.key()).map(Datum::timestamp).orElse(0L);
-            if (own > item.timestamp() && work.leaderIsReal) {
-                lower.add(item.key());
+            if (work.leaderIsReal && Outvoted.isDoubtful(work, item, own)) {
+                doubtful.add(item.key());
             }
             if (own >= item.timestamp() || isRefused(work, item, own)) {
                 continue;
@@ -162,7 +163,10 @@ final class Heeding {
                             }
                         });
         Quarantine.consider(work, beat, unlisted);
-        Outvoted.consider(work, lower);
+        if (work.leaderIsReal) {
+            AntiEntropy.onBeat(work, beat);
+        }
+        Outvoted.consider(work, doubtful);
         if (all && spared.isEmpty() && work.heldBack == null) {
             work.progress.awaits(leaders, missing);
             if (missing.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.catamaran.legacyraft.shared;
 
+import dev.catamaran.legacyraft.core.Beat;
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.KeyMap;
 import dev.catamaran.registry.v1.LegacyKey;
@@ -14,7 +15,8 @@ import java.util.Set;
  * beat: a leader that was elected with old data, and a service that was removed and made again
  * while this member was not there, whose changes count from 1 (spec: legacy-raft 9.1 D2, D4). The
  * others tell them apart: what was acknowledged is held by a majority. What a majority has in an
- * older version, or not at all, never was or is over, and the leader is right.
+ * older version, or not at all, never was or is over, and the leader is right. The same goes for
+ * another value under the same count, which {@link AntiEntropy} finds.
  */
 final class Outvoted {
 
@@ -63,8 +65,27 @@ final class Outvoted {
 
     private Outvoted() {}
 
-    /** A real leader lists these keys under lower counts than they have here. */
-    static void consider(Work work, List<String> lower) {
+    /** Whether a real leader lacks this member's version of a key, for all that is known. */
+    static boolean isDoubtful(Work work, Beat.Item item, long own) {
+        return own > item.timestamp()
+                || (own == item.timestamp()
+                        && work.doubts
+                                .get(item.key())
+                                .filter(doubt -> doubt.beats() >= BEATS)
+                                .isPresent());
+    }
+
+    /** The leader has other values of these keys; the others are asked after its next beat. */
+    static void doubt(Work work, List<String> keys) {
+        for (String key : keys) {
+            if (work.doubts.get(key).isEmpty()) {
+                work.doubts = work.doubts.with(key, new Doubt(BEATS, 0, Set.of()));
+            }
+        }
+    }
+
+    /** A real leader's beat leaves these keys in doubt. */
+    static void consider(Work work, List<String> doubtful) {
         KeyMap<Doubt> doubts = KeyMap.empty();
         if (work.heldBack != null) {
             // it has lost records, so its word does not count
@@ -72,7 +93,7 @@ final class Outvoted {
             return;
         }
         List<String> due = new ArrayList<>();
-        for (String key : lower) {
+        for (String key : doubtful) {
             Doubt doubt = work.doubts.get(key).orElse(Doubt.NONE).heardAgain();
             if (doubt.isDue(work.nowMs) && due.size() < MOST) {
                 due.add(key);
@@ -97,13 +118,10 @@ final class Outvoted {
             if (doubt.isEmpty() || own.isEmpty() || work.touchedSince(key, asked.sinceMs())) {
                 continue;
             }
-            boolean has =
-                    theirs.stream()
-                            .anyMatch(
-                                    one ->
-                                            one.key().equals(key)
-                                                    && one.timestamp() >= own.get().timestamp());
-            if (!has) {
+            boolean has = theirs.stream().anyMatch(one -> covers(one, own.get()));
+            if (has && work.leader.equals(Optional.of(asked.member()))) {
+                work.doubts = work.doubts.without(key);
+            } else if (!has) {
                 Doubt now = doubt.get().with(asked.member());
                 work.doubts = work.doubts.with(key, now);
                 if (now.without().size() >= work.majority()) {
@@ -118,6 +136,13 @@ final class Outvoted {
         }
     }
 
+    private static boolean covers(Datum theirs, Datum own) {
+        return theirs.key().equals(own.key())
+                && (theirs.timestamp() > own.timestamp()
+                        || (theirs.timestamp() == own.timestamp()
+                                && !Contents.differ(own, theirs)));
+    }
+
     /** A service made again has the same count as the one before it, and other settings. */
     private static List<String> withServices(Set<String> keys) {
         Set<String> all = new HashSet<>(keys);
@@ -125,7 +150,7 @@ final class Outvoted {
             LegacyKey.parse(key)
                     .value()
                     .flatMap(LegacyKey::service)
-                    .ifPresent(service -> all.addAll(Lives.keys(service)));
+                    .ifPresent(service -> all.add(new LegacyKey.Service(service).text()));
         }
         return all.stream().sorted().toList();
     }

@@ -22,7 +22,10 @@ final class Ruling {
     /** Pause before a voter that did not answer is asked again for what it holds. */
     private static final long ASK_AGAIN_MS = 1_000;
 
-    /** Followers fetch what is raised; real ones take a while over a thousand keys. */
+    /**
+     * Followers fetch what is raised; real ones take a while over a thousand keys. Beyond that,
+     * values that differ in nothing that a client wrote are left as they are.
+     */
     private static final int MAX_LEVELLED = 1_000;
 
     /** Ten publishes: as far as a real server comes before it hears of its successor. */
@@ -75,12 +78,15 @@ final class Ruling {
             return;
         }
         Datum ours = own.get();
+        boolean otherText =
+                first
+                        && theirs.timestamp() == ours.timestamp()
+                        && !theirs.value().equals(ours.value());
         boolean hidden =
                 theirs.timestamp() > ours.timestamp()
-                        || (first
-                                && theirs.timestamp() == ours.timestamp()
-                                && !theirs.value().equals(ours.value()));
-        if (hidden && lead.levelled < MAX_LEVELLED) {
+                        || (otherText
+                                && (lead.levelled < MAX_LEVELLED || Contents.differ(ours, theirs)));
+        if (hidden) {
             lead.levelled++;
             long timestamp =
                     Math.max(

@@ -33,6 +33,7 @@ final class Work {
         FOLLOW,
         CONFIRM,
         GATHER,
+        VERIFY,
         COMPARE,
         RENEW
     }
@@ -97,6 +98,9 @@ final class Work {
     /** What only this member may have; see {@link Outvoted}. */
     KeyMap<Outvoted.Doubt> doubts = KeyMap.empty();
 
+    /** Beats of the present leader that {@link AntiEntropy} has had its turn in. */
+    long verifiedBeats;
+
     /** When a key was last put or deleted here, for as long as a message may be under way. */
     KeyMap<Long> touchedMs = KeyMap.empty();
 
@@ -153,6 +157,7 @@ final class Work {
         this.touchedMs = other.touchedMs;
         this.unproven = other.unproven;
         this.doubts = other.doubts;
+        this.verifiedBeats = other.verifiedBeats;
         this.heardReal = other.heardReal;
         this.progress = new Progress(other.progress);
         this.beganWithRecords = other.beganWithRecords;

@@ -65,7 +65,7 @@ final class Faults {
 
     /** A service as the server writes it that changes it. */
     private static String value(long id, long changedMs) {
-        return "{\"v\":" + id + ",\"lastModifiedMillis\":" + changedMs + "}";
+        return "{\"metadata\":{\"v\":\"" + id + "\"},\"lastModifiedMillis\":" + changedMs + "}";
     }
 
     /** How long to wait between two disturbances. */

@@ -234,10 +234,7 @@ final class SharedInvariants implements Invariants {
             KeyMap<Datum> truth = leader.get().state().held().datums();
             checkNothingLost(leader.get(), leader.get().state().held());
             for (OurMember member : fleet.ours()) {
-                SortedSet<String> keys = keys(member);
-                if (!keys.equals(keys(leader.get()))
-                        || (fleet.real().isEmpty()
-                                && !member.state().held().datums().equals(truth))) {
+                if (!member.state().held().datums().equals(truth)) {
                     throw new AssertionError(
                             member.name()
                                     + " ends with "
@@ -269,46 +266,41 @@ final class SharedInvariants implements Invariants {
         }
     }
 
-    /** A count above the leader's must be one that a majority has. */
+    /** A version that the leader lacks must be one that a majority has. */
     private static void checkNotOutvoted(Fleet fleet, OurMember member, RealMember leader) {
         if (!member.state().heldBack().isEmpty()) {
             return;
         }
-        member.state()
-                .held()
-                .datums()
-                .forEach(
-                        (key, datum) -> {
-                            long lower =
-                                    fleet.real().stream()
-                                                    .filter(SimMember::runs)
-                                                    .filter(
-                                                            real ->
-                                                                    real.count(key)
-                                                                            < datum.timestamp())
-                                                    .count()
-                                            + fleet.ours().stream()
-                                                    .filter(SimMember::runs)
-                                                    .filter(
-                                                            ours ->
-                                                                    count(ours, key)
-                                                                            < datum.timestamp())
-                                                    .count();
-                            if (leader.count(key) < datum.timestamp()
-                                    && lower > fleet.names().size() / 2) {
-                                throw new AssertionError(
-                                        member.name()
-                                                + " ends with "
-                                                + datum
-                                                + ", which "
-                                                + lower
-                                                + " others do not have");
-                            }
-                        });
+        for (Datum datum : member.state().held().datums().values()) {
+            long without =
+                    fleet.members().stream()
+                            .filter(SimMember::runs)
+                            .filter(other -> lacks(other, datum))
+                            .count();
+            if (lacks(leader, datum) && without > fleet.names().size() / 2) {
+                throw new AssertionError(
+                        "%s ends with %s, which %d others do not have"
+                                .formatted(member.name(), datum, without));
+            }
+            if (leader.count(datum.key()) > datum.timestamp()) {
+                throw new AssertionError(member.name() + " ends behind its leader with " + datum);
+            }
+        }
     }
 
-    private static long count(OurMember member, String key) {
-        return member.state().held().datums().get(key).map(Datum::timestamp).orElse(0L);
+    /** Of the switches a real member may hold the timestamp alone (D7). */
+    private static boolean lacks(SimMember member, Datum datum) {
+        String key = datum.key();
+        Optional<Datum> held =
+                member instanceof RealMember real
+                        ? real.value(key)
+                                .map(value -> new Datum(key, value, real.count(key), Position.NONE))
+                        : ((OurMember) member).state().held().datums().get(key);
+        return held.isEmpty()
+                || held.get().timestamp() < datum.timestamp()
+                || (held.get().timestamp() == datum.timestamp()
+                        && !held.get().value().equals(datum.value())
+                        && !key.equals(LegacyKey.SWITCH_KEY));
     }
 
     private static SortedSet<String> keys(OurMember member) {

@@ -12,6 +12,9 @@ public final class Simulation {
     /** Long enough for an election or two, and for real members to fetch all. */
     private static final long HEAL_MS = 75_000;
 
+    /** Values are compared with a real leader's some beats after timestamps are. */
+    private static final long VERIFY_MS = 15_000;
+
     private static final long LOOK_MS = 1_000;
 
     private static final long LAST_WRITE_MS = 12_000;
@@ -102,6 +105,9 @@ public final class Simulation {
             fleet.agenda().run(LOOK_MS);
         }
         fleet.agenda().run(HEAL_MS);
+        if (fleet.real().stream().anyMatch(RealMember::leads)) {
+            fleet.agenda().run(VERIFY_MS);
+        }
         writeOnceMore();
         invariants.checkAtTheEnd(fleet);
         return new Result(fleet.events(), invariants.acknowledgements(), invariants.looks());

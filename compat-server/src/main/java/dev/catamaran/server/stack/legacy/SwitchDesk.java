@@ -8,14 +8,11 @@ import dev.catamaran.legacyraft.core.Held;
 import dev.catamaran.legacyraft.core.KeyMap;
 import dev.catamaran.legacyraft.core.Position;
 import dev.catamaran.legacyraft.core.Tombstones;
+import dev.catamaran.legacyraft.shared.Contents;
 import dev.catamaran.legacyraft.shared.SwitchOrder;
 import dev.catamaran.legacyraft.shared.SwitchOrder.Answer;
 import dev.catamaran.legacyraft.wire.DatumForm;
 import dev.catamaran.registry.decode.Decoded;
-import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.registry.records.ClusterRecord;
-import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
@@ -250,29 +247,11 @@ public final class SwitchDesk {
             Decoded<Optional<ServiceEntry>> entry = LegacyRecords.read(held, service);
             String digest =
                     entry.value()
-                            .map(read -> read.map(SwitchDesk::digest).orElse("none"))
+                            .map(read -> read.map(Contents::digest).orElse("none"))
                             .orElse("not to be read");
             digests.put(service.text(), digest);
         }
         return digests;
-    }
-
-    /**
-     * What members must hold alike. Health is no matter of the raft: each server has its own
-     * opinion of it (spec 7.5). Real servers also add clusters with defaults to what they hold, by
-     * themselves, where instances name them.
-     */
-    static String digest(ServiceEntry entry) {
-        ServiceEntry healthy = entry;
-        for (ClusterRecord one : entry.clusters().values()) {
-            if (one.withExtras(LegacyExtras.NONE).equals(ClusterRecord.ofDefaults(one.key()))) {
-                healthy = healthy.withoutCluster(one.key().name());
-            }
-        }
-        for (InstanceRecord one : entry.instances().values()) {
-            healthy = healthy.withInstance(one.withHealth(true));
-        }
-        return RegistryTable.EMPTY.with(healthy).digest().hex();
     }
 
     private Optional<MemberResponse> get(String member, String path) {

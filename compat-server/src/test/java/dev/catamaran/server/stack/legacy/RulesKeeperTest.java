@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.MemberEvidence;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.legacyraft.shared.Contents;
 import dev.catamaran.legacyraft.shared.SwitchOrder.Objection;
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.ClusterRecord;
@@ -149,10 +150,10 @@ class RulesKeeperTest {
     void clustersThatServersAddByThemselvesMakeNoDifference() {
         ServiceEntry plain = ServiceEntry.of(ServiceRecord.ofDefaults(SERVICE));
         ClusterRecord added = ClusterRecord.ofDefaults(new ClusterKey(SERVICE, "DEFAULT"));
-        assertThat(SwitchDesk.digest(plain.withCluster(added))).isEqualTo(SwitchDesk.digest(plain));
+        assertThat(Contents.digest(plain.withCluster(added))).isEqualTo(Contents.digest(plain));
         ClusterRecord labelled = added.withMetadata(new TreeMap<>(Map.of("a", "b")));
-        assertThat(SwitchDesk.digest(plain.withCluster(labelled)))
-                .isNotEqualTo(SwitchDesk.digest(plain));
+        assertThat(Contents.digest(plain.withCluster(labelled)))
+                .isNotEqualTo(Contents.digest(plain));
     }
 
     private static RaftView group(List<String> voters) {
