@@ -136,7 +136,7 @@ final class Voting {
 
     private static boolean isDenied(Work work, RaftPeer candidate) {
         String member = candidate.ip();
-        boolean led = hasLiveLeader(work, member);
+        boolean led = hasLiveLeader(work, member) && !winsByRealVotes(work, candidate);
         Work.Told told = work.told.get(member);
         boolean known =
                 told != null && work.nowMs - told.atMs() < 2 * work.core().leaderTimeoutMs();
@@ -155,6 +155,20 @@ final class Voting {
         // a leader whose beats somebody refuses steps down by itself. For a follower, who goes on
         // asking cannot follow the leader that it hears
         return (work.lead != null && led) || (mayBeEmpty && known) || campaigns <= MAX_DENIED;
+    }
+
+    /**
+     * Whether one of ours needs only the real followers of this leader, who vote for anybody. To
+     * lead on is not safe then: a fetch that ends late puts their term back (spec: legacy-raft
+     * 3.8), and they acknowledge changes that the winner has not read.
+     */
+    private static boolean winsByRealVotes(Work work, RaftPeer candidate) {
+        Lead lead = work.lead;
+        if (lead == null || candidate.pledge().isEmpty()) {
+            return false;
+        }
+        int real = Ruling.realFollowers(work, lead, work.core().leaderTimeoutMs()).size();
+        return real + 1 >= work.majority();
     }
 
     /**

@@ -130,11 +130,17 @@ final class SharedInvariants implements Invariants {
                         .values()
                         .removeIf(
                                 last ->
-                                        last.value().isEmpty()
-                                                && state.heldBack().contains(last.key()));
+                                        state.heldBack().contains(last.key())
+                                                && mayBeDeleted(last));
                 checkNothingLost(stepped, state.held());
             }
         }
+    }
+
+    /** A delete may have reached a real voter without being acknowledged. */
+    private boolean mayBeDeleted(Wish last) {
+        return wishes.getOrDefault(last.key(), List.of()).stream()
+                .anyMatch(wish -> wish.opId() >= last.opId() && wish.value().isEmpty());
     }
 
     private void checkNothingWiped(OurMember member, MemberState state, boolean followsReal) {

@@ -109,6 +109,8 @@ class SimulatedClusterTest {
         play(new Plan(312_025, 5, 0, DISTURBANCES, Plan.Core.SHARED).growing());
         // a leader whose change nobody had won over a later one: its real voter forgot the term
         play(amongReal(301_182, Plan.Core.SHARED).withLists());
+        // a late fetch put a real voter's term back, and it acknowledged to the old leader again
+        play(amongReal(1_558, Plan.Core.SHARED).growing());
     }
 
     /**
