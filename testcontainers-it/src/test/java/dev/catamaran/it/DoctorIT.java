@@ -82,6 +82,65 @@ class DoctorIT {
         }
     }
 
+    @Test
+    void theDoctorNamesVotersOfThePastAndTheReadinessThatWaitsForThem() throws Exception {
+        try (ServerCluster after = moved(RealServers.nacos("2.0.4"))) {
+            after.start();
+            awaitNamed(after.node(0), "outage  address-changed", "server-not-ready");
+        }
+    }
+
+    @Test
+    void theDoctorNamesOnTheStoreOf1xAMixedServiceAListThatDiffersAndHopsThatLose()
+            throws Exception {
+        // a member that never comes keeps them in the model of 1.x, which allows mixed services
+        ClusterPlan plan =
+                ClusterPlan.of(RealServers.nacos("2.0.4").as14(6), 2).alsoListing("127.0.0.1:9");
+        try (ServerCluster two = plan.prepare()) {
+            two.start();
+            ServerNode server = two.node(0);
+            register(server, "10.7.0.1", false);
+            register(server, "10.7.0.2", true);
+            awaitNamed(server, "services-never-balance", "mixed");
+            assertThat(examined(server, "--to", "2.0.4"))
+                    .contains("planned-hop-rocksdb-downgrade")
+                    .doesNotContain("lists-differ", "address-changed  ");
+            assertThat(examined(server, "--to", "2.2.3")).contains("planned-hop-jump-over-2.2");
+
+            two.node(1).list(List.of(server.address(), two.node(1).address()));
+            awaitNamed(server, "lists-differ");
+        }
+    }
+
+    private static void register(ServerNode server, String ip, boolean ephemeral) {
+        // an ephemeral one stays for ten minutes without a beat
+        Map<String, String> instance =
+                Map.of(
+                        "serviceName",
+                        "mixed",
+                        "ip",
+                        ip,
+                        "port",
+                        "80",
+                        "ephemeral",
+                        Boolean.toString(ephemeral),
+                        "metadata",
+                        "preserved.ip.delete.timeout=600000");
+        await().atMost(UP)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .until(
+                        () -> server.api().send("POST", "/v1/ns/instance", instance).text(),
+                        "ok"::equals);
+    }
+
+    private static void awaitNamed(ServerNode server, String... words) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(10))
+                .untilAsserted(
+                        () -> assertThat(examined(server)).containsIgnoringWhitespaces(words));
+    }
+
     /** A server that has run at one address, and is now to be started at another. */
     private ServerCluster moved(NacosServer server) throws Exception {
         List<Path> home = List.of(folder.resolve("moved"));

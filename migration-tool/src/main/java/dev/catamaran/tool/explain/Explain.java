@@ -124,6 +124,7 @@ public final class Explain {
             more.addAll(InventoryRules.findings(live, reader.clients(real)));
         }
         more.addAll(VitalRules.findings(vitals));
+        StalePeers.finding(live, vitals).ifPresent(more::add);
         to.ifPresent(version -> more.addAll(HopRules.findings(live, version)));
         return answer(Explained.ofLive(live).with(more));
     }

@@ -287,7 +287,7 @@ final class LiveRules {
     }
 
     private static void raft(LiveNode node, List<Finding> found) {
-        if (isReal2x(node) && !node.members().isEmpty() && node.groups().isEmpty()) {
+        if (wasNeverLed(node)) {
             found.add(neverLed(node));
         }
         Set<String> raft =
@@ -341,6 +341,11 @@ final class LiveRules {
                         + " 1000)",
                 List.of("raftMetaData of " + node.address()),
                 List.of("start the missing members; open the raft port between them"));
+    }
+
+    /** Whether it is a real server of 2.x that answers, and none of whose groups has elected. */
+    static boolean wasNeverLed(LiveNode node) {
+        return isReal2x(node) && !node.members().isEmpty() && node.groups().isEmpty();
     }
 
     private static boolean isReal2x(LiveNode node) {

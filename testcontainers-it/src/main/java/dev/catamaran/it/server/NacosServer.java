@@ -119,7 +119,12 @@ public record NacosServer(
      * leaves the raft of 1.x for good when every member shows 1.4 or later, by the code of 1.4.
      */
     public NacosServer as14() {
-        return new NacosServer(version, heapMb, "1.4.2", wantsLogin, settings, jvmOptions);
+        return as14(2);
+    }
+
+    /** As {@link #as14()}, taking itself for 1.4.{@code patch}. */
+    public NacosServer as14(int patch) {
+        return new NacosServer(version, heapMb, "1.4." + patch, wantsLogin, settings, jvmOptions);
     }
 
     /** Whether it begins on the raft of 1.x and leaves it by itself. */
