@@ -56,6 +56,7 @@ class ConfigGroupIT {
                     .hasMessageContaining("embedded storage")
                     .hasMessageContaining("catamaran.config-group=give-up");
 
+            assertThat(takes(stays, "with one of ours")).as("what the refusal is for").isFalse();
             second.become(real);
             second.start();
             second.awaitUp(UP);
@@ -72,13 +73,18 @@ class ConfigGroupIT {
                 .setting("catamaran.join", "yes");
     }
 
-    private static void publish(ServerNode node, String content) {
+    private static boolean takes(ServerNode node, String content) {
         Map<String, String> config =
                 Map.of("dataId", "a", "group", "DEFAULT_GROUP", "content", content);
-        await(node + " takes a configuration")
-                .atMost(UP)
-                .ignoreExceptions()
-                .until(() -> node.api().send("POST", CONFIGS, config).text().equals("true"));
+        try {
+            return node.api().send("POST", CONFIGS, config).text().equals("true");
+        } catch (IOException unanswered) {
+            return false;
+        }
+    }
+
+    private static void publish(ServerNode node, String content) {
+        await(node + " takes a configuration").atMost(UP).until(() -> takes(node, content));
     }
 
     private static void awaitRead(ServerNode node, String content) {
