@@ -14,6 +14,7 @@ import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,11 @@ class AllUpIT {
             begin(cluster, version);
             awaitAllUp(cluster);
             watch(cluster, version);
+            assertThat(
+                            Files.readString(cluster.node(2).logs().resolve("catamaran.log"))
+                                    .contains("reports-over-grpc"))
+                    .as("%s has taken reports over gRPC", version)
+                    .isEqualTo(!real.hasUpgrade());
             // members in containers check nothing
             if (all.get(2).startsWith("127.")) {
                 awaitOurShareChecked(cluster);

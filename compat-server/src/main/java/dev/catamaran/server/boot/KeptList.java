@@ -8,18 +8,28 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A list that DNS has told once. From then on the home keeps it and orders change it: DNS leaves
- * out who is being restarted, and does not tell that from one that has left. Whoever followed it
- * would give up a majority for a member that comes back in a minute.
+ * A list that DNS has begun. The home keeps it, orders change it, and DNS is asked again to tell
+ * which are due: DNS leaves out who is being restarted, and does not tell that from one that has
+ * left. Whoever followed it would give up a majority for a member that comes back in a minute.
  */
 final class KeptList implements ListSource {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KeptList.class);
 
     private final RememberedList first;
     private final Path home;
     private final String self;
     private final ListFile kept;
+
+    /** Touched by the thread that watches the list. */
+    private long askAtNanos = System.nanoTime();
+
+    private List<String> named = List.of();
 
     /**
      * A list of which the home may have a copy already.
@@ -49,6 +59,42 @@ final class KeptList implements ListSource {
     @Override
     public String read() throws IOException {
         return kept.read();
+    }
+
+    /** An answer that is empty, short or missing says nothing. */
+    @Override
+    public Optional<String> remark() {
+        if (System.nanoTime() - askAtNanos >= 0) {
+            try {
+                named = first.read().lines().toList();
+            } catch (IOException unusable) {
+                named = List.of();
+                LOG.debug(
+                        "member-list source={} not-used because=\"{}\"",
+                        first,
+                        unusable.getMessage());
+            }
+            askAtNanos = System.nanoTime() + first.pause().toNanos();
+        }
+        List<String> members = RememberedList.of(home, port());
+        List<String> came = named.stream().filter(one -> !members.contains(one)).toList();
+        List<String> gone = members.stream().filter(one -> !named.contains(one)).toList();
+        if (!came.isEmpty()) {
+            return Optional.of(
+                    first
+                            + " names "
+                            + came
+                            + " beside the members: order join (POST /catamaran/v1/members), or"
+                            + " stop what has left");
+        }
+        return named.isEmpty() || gone.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        first
+                                + " no longer names "
+                                + gone
+                                + ": if that is for good, order leave (POST"
+                                + " /catamaran/v1/members)");
     }
 
     @Override

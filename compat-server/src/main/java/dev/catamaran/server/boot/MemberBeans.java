@@ -5,6 +5,7 @@ import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.BelongingLook;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.MemberListWatch;
@@ -15,6 +16,7 @@ import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.Strangers;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.peer.PeerConnections;
 import dev.catamaran.server.peer.PeerDesk;
 import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.stack.jraft.JRaftServer;
@@ -24,6 +26,7 @@ import dev.catamaran.server.transition.StateFile;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionView;
 import dev.catamaran.server.transition.TransitionWatch;
+import dev.catamaran.server.web.ClusterController.LookupSwitch;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -80,6 +83,14 @@ class MemberBeans {
         return settings.identity()
                 .map((Identity identity) -> Map.of(identity.key(), identity.value()))
                 .orElse(Map.of());
+    }
+
+    @Bean
+    LookupSwitch lookupSwitch(ServerSettings settings, MemberList list) {
+        return type ->
+                settings.listSource()
+                        .orElseThrow(ListSource::noOtherLookup)
+                        .switchTo(type, list.get().listed());
     }
 
     @Bean
@@ -230,11 +241,19 @@ class MemberBeans {
     }
 
     @Bean
+    PeerConnections peerConnections(ServerSettings settings, MemberList list) {
+        PeerConnections peers = new PeerConnections(identity(settings));
+        list.onChange(now -> peers.retain(now.listed()));
+        return peers;
+    }
+
+    @Bean
     MemberReporter memberReporter(
             ServerSettings settings,
             MemberRoster roster,
             HttpMemberClient client,
+            PeerConnections peers,
             ScheduledExecutorService timer) {
-        return new MemberReporter(roster, client, timer, settings.reportInterval());
+        return new MemberReporter(roster, client, peers, timer, settings.reportInterval());
     }
 }

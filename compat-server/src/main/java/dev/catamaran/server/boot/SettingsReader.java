@@ -12,6 +12,7 @@ import dev.catamaran.server.member.MemberPlan;
 import dev.catamaran.server.member.lookup.AwaitedFile;
 import dev.catamaran.server.member.lookup.DnsList;
 import dev.catamaran.server.member.lookup.ListFile;
+import dev.catamaran.server.member.lookup.Lookups;
 import dev.catamaran.server.stack.jraft.RaftAccess;
 import dev.catamaran.server.stack.jraft.RaftAccess.KeyFile;
 import dev.catamaran.server.stack.legacy.RulesChoice;
@@ -155,9 +156,10 @@ final class SettingsReader {
 
     /** Where the list is written that is read again while this member runs. */
     private Optional<ListSource> listSource(Path home, Address self) {
+        ListFile file = new ListFile(home.resolve("conf").resolve("cluster.conf"), self.port());
         Optional<Raw> raw = gathered.raw(SettingKey.MEMBERS);
         if (raw.isEmpty()) {
-            ListFile file = new ListFile(home.resolve("conf").resolve("cluster.conf"), self.port());
+
             return Optional.of(
                     Files.isRegularFile(file.file()) ? file : new AwaitedFile(file, self.text()));
         }
@@ -172,7 +174,9 @@ final class SettingsReader {
         return source.map(
                 there -> {
                     RememberedList far = new RememberedList(there, home, self.port());
-                    return there instanceof DnsList ? new KeptList(far, home, self.text()) : far;
+                    return there instanceof DnsList
+                            ? new KeptList(far, home, self.text())
+                            : new Lookups(far, file);
                 });
     }
 

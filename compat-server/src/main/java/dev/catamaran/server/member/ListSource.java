@@ -3,6 +3,7 @@ package dev.catamaran.server.member;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Where the member list of a cluster is written. Its {@link Object#toString()} is the name under
@@ -46,6 +47,32 @@ public interface ListSource extends AutoCloseable {
      */
     default void edit(String member, boolean comes) throws IOException {
         throw new IOException(this + " is not this member's to write");
+    }
+
+    /**
+     * What the source knows beside the list that it gives, and an operator should; asked at each
+     * look.
+     */
+    default Optional<String> remark() {
+        return Optional.empty();
+    }
+
+    /**
+     * Goes by another lookup from now on.
+     *
+     * @param type {@code file} or {@code address-server}
+     * @param members the list in force, which that lookup must name
+     * @throws IOException if nothing was changed; says why and what to do
+     */
+    default void switchTo(String type, List<String> members) throws IOException {
+        throw noOtherLookup();
+    }
+
+    /** The refusal of a switch by a member that knows of no such lookup. */
+    static IOException noOtherLookup() {
+        return new IOException(
+                "only a member that was started with an address server can switch its lookup;"
+                        + " change catamaran.members and restart this one");
     }
 
     @Override

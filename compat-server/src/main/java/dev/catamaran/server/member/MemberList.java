@@ -16,6 +16,8 @@ public final class MemberList implements Supplier<Membership> {
     private volatile Optional<String> refused = Optional.empty();
     private volatile Optional<String> struck = Optional.empty();
 
+    private volatile Optional<String> remark = Optional.empty();
+
     public MemberList(Membership first) {
         this.now = requireNonNull(first, "first is null");
     }
@@ -45,6 +47,17 @@ public final class MemberList implements Supplier<Membership> {
     /** A member that the written list lacks, where that alone keeps it from being taken. */
     public Optional<String> struck() {
         return struck;
+    }
+
+    /**
+     * What the source knows beside the list, see {@link ListSource#remark}; it holds up no order.
+     */
+    public Optional<String> remark() {
+        return remark;
+    }
+
+    void remark(Optional<String> said) {
+        remark = said;
     }
 
     void keep(Optional<String> because) {

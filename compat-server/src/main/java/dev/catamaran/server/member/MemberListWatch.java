@@ -95,6 +95,7 @@ public final class MemberListWatch implements AutoCloseable {
         if (settled) {
             decide(text);
         }
+        list.remark(source.remark());
     }
 
     private void decide(String text) {

@@ -34,6 +34,9 @@ public final class MemberReporter {
     static final String SELF = "/nacos/v1/core/cluster/self";
 
     /** What those before 1.3 answer instead, and those from 2.2 on do not (legacy-raft 1.1). */
+    static final String CLUSTER_STATE = "/nacos/v1/ns/operator/cluster/state";
+
+    /** The same of the oldest, which lack that. */
     static final String LEGACY = "/nacos/v1/ns/raft/state";
 
     /** What tells whether the HTTP raft of a server still runs. */
@@ -46,6 +49,7 @@ public final class MemberReporter {
 
     private final MemberRoster roster;
     private final MemberClient client;
+    private final GrpcReports grpc;
     private final ScheduledExecutorService timer;
     private final Duration interval;
 
@@ -57,16 +61,19 @@ public final class MemberReporter {
      *
      * @param roster what to say, and where to note who answers
      * @param client how to say it
+     * @param grpc how to say it to servers that want it over gRPC
      * @param timer runs the rounds; owned by the caller
      * @param interval time between two rounds
      */
     public MemberReporter(
             MemberRoster roster,
             MemberClient client,
+            GrpcReports grpc,
             ScheduledExecutorService timer,
             Duration interval) {
         this.roster = requireNonNull(roster, "roster is null");
         this.client = requireNonNull(client, "client is null");
+        this.grpc = requireNonNull(grpc, "grpc is null");
         this.timer = requireNonNull(timer, "timer is null");
         this.interval = requireNonNull(interval, "interval is null");
     }
@@ -95,6 +102,18 @@ public final class MemberReporter {
                 report(address);
             }
         }
+    }
+
+    /** What is not taken over gRPC goes over HTTP at once, and fails only if it fails there too. */
+    private void reportAsWanted(Report server, String address) {
+        (server.overGrpc() ? grpc : GrpcReports.NONE)
+                .send(address, roster.selfJson(), interval)
+                .thenAccept(
+                        taken -> {
+                            if (!taken) {
+                                report(address);
+                            }
+                        });
     }
 
     private void report(String address) {
@@ -139,7 +158,7 @@ public final class MemberReporter {
                 response -> {
                     Optional<Report> said = ReportJson.readAnswer(response.body());
                     if (absent(response.status())) {
-                        lookForLegacy(address);
+                        lookForLegacy(address, CLUSTER_STATE);
                     } else if (response.status() == OK && said.isPresent()) {
                         roster.answered(address);
                         hear(address, said);
@@ -151,7 +170,7 @@ public final class MemberReporter {
                             lookAtRaft(said.get(), tell && later);
                         }
                         if (tell && !later) {
-                            report(address);
+                            reportAsWanted(said.get(), address);
                         }
                     } else {
                         roster.failed(address, false);
@@ -177,14 +196,16 @@ public final class MemberReporter {
                 });
     }
 
-    private void lookForLegacy(String address) {
+    private void lookForLegacy(String address, String path) {
         then(
                 address,
-                get(address, LEGACY),
+                get(address, path),
                 response -> {
                     if (response.status() == OK) {
                         roster.answered(address);
                         roster.hear(Source.PROBE, Report.before13(address));
+                    } else if (path.equals(CLUSTER_STATE)) {
+                        lookForLegacy(address, LEGACY);
                     } else {
                         roster.failed(address, false);
                     }

@@ -71,6 +71,7 @@ final class ReportJson {
      * @param legacyRules by which rules the legacy raft of one of ours plays
      * @param belongs to which cluster one of ours belongs, and how much it holds
      * @param struck a member that its written list lacks while it still goes on with it
+     * @param overGrpc whether it wants reports over gRPC
      */
     record Report(
             String address,
@@ -89,7 +90,8 @@ final class ReportJson {
             SortedMap<String, RaftView> raft,
             LegacyNeighbour legacyRules,
             Belonging belongs,
-            Optional<String> struck) {
+            Optional<String> struck,
+            boolean overGrpc) {
 
         Report {
             raft = Collections.unmodifiableSortedMap(new TreeMap<>(raft));
@@ -138,7 +140,8 @@ final class ReportJson {
                     new TreeMap<>(),
                     LegacyNeighbour.REAL,
                     Belonging.UNTOLD,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
         }
     }
 
@@ -194,7 +197,7 @@ final class ReportJson {
         return member;
     }
 
-    /** No connection to the gRPC port is invited: nothing listens there yet. */
+    /** HTTP is asked for: only there do servers before 2.5 show the identity of members. */
     private static void putAbilities(ObjectNode member) {
         ObjectNode abilities = member.putObject("abilities");
         ObjectNode remote = abilities.putObject("remoteAbility");
@@ -309,7 +312,9 @@ final class ReportJson {
                         legacyRules(ours.path("legacyRules")),
                         belongs(ours),
                         Optional.of(ours.path("struck").asString(""))
-                                .filter(MemberListText::isAddress)));
+                                .filter(MemberListText::isAddress),
+                        member.at("/abilities/remoteAbility/grpcReportEnabled").asBoolean(false)
+                                || member.path("grpcReportEnabled").asBoolean(false)));
     }
 
     /** What nobody of ours writes is as good as nothing. */

@@ -114,7 +114,7 @@ public final class StatusReport implements Readiness {
 
     /** Why this member does not live by its list, or by one that is written now. */
     Optional<String> listNotTaken() {
-        return list.refused().or(strangers::told);
+        return list.refused().or(strangers::told).or(list::remark);
     }
 
     /** Whether this member knows the phase at all. */

@@ -56,6 +56,11 @@ public final class Replies {
         return node;
     }
 
+    /** Whether an answer is a good one. */
+    public static boolean isOk(Payload answer) {
+        return read(answer.json()).path("resultCode").asInt(0) == OK;
+    }
+
     public static Payload say(String type, JsonNode node) {
         return Payload.of(type, node.toString());
     }

@@ -42,6 +42,14 @@ public final class RpcPort implements AutoCloseable {
     /** Distance from the HTTP port to the one of servers. */
     public static final int FOR_SERVERS = 1001;
 
+    /** The method of single calls. */
+    public static final MethodDescriptor<Payload, Payload> REQUEST =
+            method("Request/request", MethodType.UNARY);
+
+    /** The method of a connection's stream. */
+    public static final MethodDescriptor<Payload, Payload> STREAM =
+            method("BiRequestStream/requestBiStream", MethodType.BIDI_STREAMING);
+
     private static final Logger LOG = LoggerFactory.getLogger(RpcPort.class);
 
     /** As on real servers: changes of ephemeral instances are read to be passed over. */
@@ -100,9 +108,9 @@ public final class RpcPort implements AutoCloseable {
     }
 
     private ServerServiceDefinition unary() {
-        MethodDescriptor<Payload, Payload> method = method("Request/request", MethodType.UNARY);
+
         return ServerServiceDefinition.builder("Request")
-                .addMethod(method, ServerCalls.asyncUnaryCall(this::answer))
+                .addMethod(REQUEST, ServerCalls.asyncUnaryCall(this::answer))
                 .build();
     }
 
@@ -133,11 +141,10 @@ public final class RpcPort implements AutoCloseable {
     }
 
     private ServerServiceDefinition stream() {
-        MethodDescriptor<Payload, Payload> method =
-                method("BiRequestStream/requestBiStream", MethodType.BIDI_STREAMING);
+
         return ServerServiceDefinition.builder("BiRequestStream")
                 .addMethod(
-                        method,
+                        STREAM,
                         ServerCalls.asyncBidiStreamingCall(out -> new Heard(out, CALLING.get())))
                 .build();
     }

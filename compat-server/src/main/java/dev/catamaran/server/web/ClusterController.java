@@ -8,7 +8,9 @@ import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.MemberRoster.Receipt;
 import dev.catamaran.server.ops.Envelope;
+import dev.catamaran.server.rpc.Replies;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.util.Locale;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -26,10 +28,6 @@ public final class ClusterController {
     private static final String V1 = "/nacos/v1/core/cluster";
     private static final String V2 = "/nacos/v2/core/cluster";
 
-    private static final String LOOKUP_IS_SET =
-            "the source of the member list is a setting (catamaran.members); change it and restart"
-                    + " this member";
-
     private static final String LEAVE_BY_LIST =
             "members leave by the member list: take the address out of cluster.conf on all members";
 
@@ -38,12 +36,23 @@ public final class ClusterController {
     private static final int REFUSED = 409;
     private static final int FAILED = 500;
     private static final int STATUS_PARTS = 4;
+    private static final int LONGEST_LOOKUP_BODY = 1_024;
 
     private final MemberRoster roster;
 
     private final MemberNodes nodes;
 
-    ClusterController(MemberRoster roster) {
+    private final LookupSwitch lookup;
+
+    /** Lets this member take its list from another source. */
+    @FunctionalInterface
+    public interface LookupSwitch {
+        /** See {@link dev.catamaran.server.member.ListSource#switchTo}. */
+        void to(String type) throws IOException;
+    }
+
+    ClusterController(MemberRoster roster, LookupSwitch lookup) {
+        this.lookup = requireNonNull(lookup, "lookup is null");
         this.roster = requireNonNull(roster, "roster is null");
         this.nodes = new MemberNodes(roster);
     }
@@ -99,10 +108,14 @@ public final class ClusterController {
         return Envelope.v1(Envelope.text(nodes.ownState()));
     }
 
-    /** Where the member list comes from is set for good at the start. */
     @PostMapping(V1 + "/switch/lookup")
-    ResponseEntity<String> switchLookup() {
-        return Envelope.v1Failed(FAILED, LOOKUP_IS_SET);
+    ResponseEntity<String> switchLookup(@RequestParam(defaultValue = "") String type) {
+        try {
+            lookup.to(type);
+            return Envelope.v1("null");
+        } catch (IOException refused) {
+            return Envelope.v1Failed(FAILED, refused.getMessage());
+        }
     }
 
     /** Real servers of 2.x refuse it with the same code. */
@@ -149,9 +162,17 @@ public final class ClusterController {
         return refused2("members report themselves; nobody else is believed about them");
     }
 
+    /** The type is a parameter, or a field of a JSON body. */
     @PutMapping(V2 + "/lookup")
-    ResponseEntity<String> switchLookup2() {
-        return refused2(LOOKUP_IS_SET);
+    ResponseEntity<String> switchLookup2(
+            @RequestParam(defaultValue = "") String type, HttpServletRequest request) {
+        try {
+            byte[] body = request.getInputStream().readNBytes(LONGEST_LOOKUP_BODY);
+            lookup.to(type.isEmpty() ? Replies.read(body).path("type").asString("") : type);
+            return Envelope.v2("true");
+        } catch (IOException refused) {
+            return refused2(refused.getMessage());
+        }
     }
 
     @DeleteMapping(V2 + "/nodes")

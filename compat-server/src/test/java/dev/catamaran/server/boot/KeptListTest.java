@@ -60,4 +60,22 @@ class KeptListTest {
         RememberedList.keep(home, List.of(B, C));
         assertThat(list().first().lines()).containsExactly(A, B);
     }
+
+    @Test
+    void whatDnsSaysLaterIsToldWithTheOrderThatIsDue() throws IOException {
+        RememberedList.keep(home, List.of(A, B));
+        KeptList list = list();
+        assertThat(list.remark()).isEmpty();
+
+        told = String.join("\n", A, B, C);
+        assertThat(list.remark().orElseThrow()).contains(C, "order join");
+        list.edit(C, true);
+        assertThat(list.remark()).isEmpty();
+
+        told = String.join("\n", A, C);
+        assertThat(list.remark().orElseThrow()).contains(B, "order leave");
+        told = "";
+        assertThat(list.remark()).isEmpty();
+        assertThat(list.read().lines()).containsExactly(A, B, C);
+    }
 }

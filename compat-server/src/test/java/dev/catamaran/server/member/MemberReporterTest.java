@@ -34,7 +34,15 @@ class MemberReporterTest {
                     () -> SelfFacts.of(Phase.LEGACY, 0),
                     INTERVAL,
                     nanos::get);
-    private final MemberReporter reporter = new MemberReporter(roster, script, timer, INTERVAL);
+    private final List<String> overGrpc = new ArrayList<>();
+    private boolean grpcIsOpen = true;
+    private final GrpcReports grpc =
+            (address, member, timeout) -> {
+                overGrpc.add(address);
+                return CompletableFuture.completedFuture(grpcIsOpen);
+            };
+    private final MemberReporter reporter =
+            new MemberReporter(roster, script, grpc, timer, INTERVAL);
 
     @AfterEach
     void stop() {
@@ -54,6 +62,24 @@ class MemberReporterTest {
                 .isNotEmpty()
                 .allMatch(body -> body.contains("\"version\":\"2.1.2\",\"catamaran\""))
                 .allMatch(body -> body.contains("\"readyToUpgrade\":true"));
+    }
+
+    @Test
+    void reportsOverGrpcToWhoWantsThatAndFallsBackToHttp() {
+        String wants =
+                member(B, "\"version\":\"2.4.3\"")
+                        .replace("\"extendInfo\"", "\"grpcReportEnabled\":true,\"extendInfo\"");
+        script.answer(B, MemberReporter.SELF, 200, wants);
+        script.answer(C, MemberReporter.SELF, 200, member(C, "\"version\":\"2.2.0\""));
+
+        round(2);
+        assertThat(overGrpc).containsExactly(B);
+        assertThat(script.calls(B)).doesNotContain("POST " + MemberReporter.PATH);
+        assertThat(script.calls(C)).contains("POST " + MemberReporter.PATH);
+
+        grpcIsOpen = false;
+        round(2);
+        assertThat(script.calls(B)).contains("POST " + MemberReporter.PATH);
     }
 
     @Test
@@ -151,6 +177,7 @@ class MemberReporterTest {
     @Test
     void tellsAServerBefore13ByWhatItAnswers() {
         script.answer(B, MemberReporter.SELF, 501, "no such api");
+        script.answer(B, MemberReporter.CLUSTER_STATE, 404, "");
         script.answer(B, MemberReporter.LEGACY, 200, "{\"services\":0,\"peers\":[]}");
 
         round(1);
@@ -165,6 +192,7 @@ class MemberReporterTest {
     void aServerThatAnswersErrorsProvesNothing() {
         script.answer(B, MemberReporter.SELF, 503, "starting");
         script.answer(C, MemberReporter.SELF, 501, "no such api");
+        script.answer(C, MemberReporter.CLUSTER_STATE, 501, "no such api");
         script.answer(C, MemberReporter.LEGACY, 501, "no such api");
 
         round(1);

@@ -122,4 +122,19 @@ class PeerPortTest {
         assertThat(caller.ask("DistroDataRequest", copy, Map.of()).type())
                 .isEqualTo("ErrorResponse");
     }
+
+    @Test
+    void aReportOfOursCountsAsTakenOnlyWhenThePortSaysSo() {
+        String member = "{\"ip\":\"127.0.0.1\",\"port\":9}";
+        Duration patience = Duration.ofSeconds(20);
+        try (PeerConnections known = new PeerConnections(Map.of("key", "secret"));
+                PeerConnections unknown = new PeerConnections(Map.of())) {
+            assertThat(known.send(roster.self(), member, patience).join()).isTrue();
+            assertThat(unknown.send(roster.self(), member, patience).join()).isFalse();
+            port.close();
+            await().until(() -> !known.send(roster.self(), member, patience).join());
+            port.open(roster.self(), RpcPort.FOR_SERVERS);
+            await().until(() -> known.send(roster.self(), member, patience).join());
+        }
+    }
 }

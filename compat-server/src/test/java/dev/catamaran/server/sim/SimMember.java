@@ -5,6 +5,7 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.reconcile.Reconcile;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.server.member.Belonging;
+import dev.catamaran.server.member.GrpcReports;
 import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
@@ -83,7 +84,7 @@ final class SimMember {
         Membership members = Membership.ofPlanned(process.member(), network.names());
         this.roster = new MemberRoster(() -> members, this::facts, REPORTS, process::nanoTime);
         MemberCalls client = new MemberCalls(network, process);
-        this.reporter = new MemberReporter(roster, client, timer, REPORTS);
+        this.reporter = new MemberReporter(roster, client, GrpcReports.NONE, timer, REPORTS);
         this.loop =
                 new JudgementLoop(
                         group,

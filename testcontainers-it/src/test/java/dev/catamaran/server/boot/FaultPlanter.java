@@ -1,6 +1,7 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.server.member.GrpcReports;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
@@ -71,6 +72,7 @@ public final class FaultPlanter
                 return new MemberReporter(
                         context.getBean(MemberRoster.class),
                         new VersionlessClient(context.getBean(HttpMemberClient.class)),
+                        GrpcReports.NONE,
                         context.getBean(ScheduledExecutorService.class),
                         context.getBean(ServerSettings.class).reportInterval());
             }

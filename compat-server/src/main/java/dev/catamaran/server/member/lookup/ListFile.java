@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A {@code cluster.conf}. Its text is looked at, not events of the file system: those do not come
@@ -21,6 +22,9 @@ import java.time.Duration;
  * @param defaultPort port of addresses that name none
  */
 public record ListFile(Path file, int defaultPort) implements ListSource {
+
+    /** Type of this lookup. */
+    static final String TYPE = "file";
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -73,6 +77,13 @@ public record ListFile(Path file, int defaultPort) implements ListSource {
             }
             channel.truncate(bytes.length);
             channel.force(true);
+        }
+    }
+
+    @Override
+    public void switchTo(String type, List<String> members) throws IOException {
+        if (!type.equals(TYPE)) {
+            throw ListSource.noOtherLookup();
         }
     }
 
