@@ -159,8 +159,8 @@ final class Lead {
     /** The highest one that a voter has shown. */
     long newestElsewhere;
 
-    /** Keys that some voter has. */
-    final Set<String> elsewhere;
+    /** Keys that some voter has; may be all there are, so steps share it and do not copy it. */
+    KeyMap<Boolean> elsewhere = KeyMap.empty();
 
     /** What real voters lack, so much that they may have lost it. Never changed. */
     Set<String> doubted = Set.of();
@@ -171,7 +171,6 @@ final class Lead {
     Lead(long term, long nowMs, Held held) {
         this.term = term;
         this.ownNewest = newest(held);
-        this.elsewhere = new HashSet<>();
         this.damaged = new HashSet<>();
         this.sinceMs = nowMs;
         this.lookedMs = nowMs;
@@ -211,7 +210,7 @@ final class Lead {
         this.term = other.term;
         this.ownNewest = other.ownNewest;
         this.newestElsewhere = other.newestElsewhere;
-        this.elsewhere = new HashSet<>(other.elsewhere);
+        this.elsewhere = other.elsewhere;
         this.damaged = new HashSet<>(other.damaged);
         this.sinceMs = other.sinceMs;
         this.serving = other.serving;

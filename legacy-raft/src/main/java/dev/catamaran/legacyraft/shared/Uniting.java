@@ -3,6 +3,7 @@ package dev.catamaran.legacyraft.shared;
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Defence;
 import dev.catamaran.legacyraft.core.Event;
+import dev.catamaran.legacyraft.core.KeyMap;
 import dev.catamaran.legacyraft.core.Tombstone;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.records.InstanceKey;
@@ -98,7 +99,7 @@ final class Uniting {
     /** A voter answered for some keys: the higher timestamp counts. */
     static void take(Work work, Lead lead, Work.Asked asked, List<Datum> datums) {
         for (Datum datum : datums) {
-            lead.elsewhere.add(datum.key());
+            lead.elsewhere = lead.elsewhere.with(datum.key(), true);
             if (Ruling.mayBeReal(work, asked.member())) {
                 // ours may lack a change that others have, and say themselves what was deleted
                 lead.newestElsewhere = Math.max(lead.newestElsewhere, datum.timestamp());
@@ -124,8 +125,7 @@ final class Uniting {
         } else {
             gone.forEach(key -> work.delete(key, Publishing.nextTimestamp(work, lead, key)));
         }
-        // each step of a leader copies what it keeps
-        lead.elsewhere.clear();
+        lead.elsewhere = KeyMap.empty();
     }
 
     private static boolean isMuch(Work work, List<String> gone) {
@@ -197,7 +197,7 @@ final class Uniting {
                 .forEach(
                         (key, datum) -> {
                             if ((countsTell || Publishing.term(datum.timestamp()) > 0)
-                                    && !lead.elsewhere.contains(key)
+                                    && lead.elsewhere.get(key).isEmpty()
                                     && !key.equals(LegacyKey.SWITCH_KEY)) {
                                 gone.add(key);
                             }

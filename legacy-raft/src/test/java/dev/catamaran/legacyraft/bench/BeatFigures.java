@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class BeatFigures {
 
     private static final int KEYS = 100_000;
-    private static final int ROUNDS = 40;
+    private static final int ROUNDS = 20;
     private static final String A = "10.0.0.1:8848";
     private static final String B = "10.0.0.2:8848";
     private static final List<String> LIST = List.of(A, B, "10.0.0.3:8848");
@@ -55,7 +55,11 @@ public final class BeatFigures {
                 "keys %d, values of %d bytes%nheap per key %d bytes%n",
                 KEYS, datums.values().get(7).value().length(), (full - empty) / KEYS);
 
+        long elected = cpuNanos();
         MemberState leader = leader(held);
+        System.out.printf(
+                "new leader: %.0f ms of CPU for the keys of a voter%n",
+                (cpuNanos() - elected) / 1e6);
         byte[] body = {};
         for (int warm = 0; warm < 2; warm++) {
             long cpu = cpuNanos();
@@ -115,7 +119,11 @@ public final class BeatFigures {
         state = asked.next();
         for (Effect effect : asked.effects()) {
             if (effect instanceof Effect.Fetch fetch) {
-                state = state.step(new Event.Fetched(fetch.fetchId(), List.of())).next();
+                List<Datum> same =
+                        fetch.keys().stream()
+                                .flatMap(key -> held.datums().get(key).stream())
+                                .toList();
+                state = state.step(new Event.Fetched(fetch.fetchId(), same)).next();
             }
         }
         if (!state.isServing()) {
