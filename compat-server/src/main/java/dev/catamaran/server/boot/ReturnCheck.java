@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.legacyraft.store.FileLegacyStore;
 import dev.catamaran.legacyraft.store.RecordFiles;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.server.proof.WayBackCheck;
@@ -96,6 +97,10 @@ final class ReturnCheck implements WayBackCheck.Home {
         }
         ForeignRecords now = new ForeignRecords();
         RecordFiles.read(home, now::add);
+        if (now.areAll() && !new FileLegacyStore(home).isLastUsedBy1x()) {
+            // members that replaced 1.x servers one at a time still play by their rules
+            return Optional.empty();
+        }
         return now.since(Set.copyOf(lines.subList(1, lines.size())))
                 .map(
                         file ->

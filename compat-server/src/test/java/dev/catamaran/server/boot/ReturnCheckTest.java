@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.legacyraft.core.Change;
+import dev.catamaran.legacyraft.core.Datum;
+import dev.catamaran.legacyraft.core.Position;
+import dev.catamaran.legacyraft.store.FileLegacyStore;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.server.stack.legacy.LoadedHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +64,39 @@ class ReturnCheckTest {
         write("old", 5, "");
 
         assertThat(check.check(JRAFT)).isPresent();
+    }
+
+    @Test
+    void whatOursWroteByTheRulesOf1xIsNoReturn() throws IOException {
+        writeByTheRulesOf1x();
+
+        assertThat(check.check(JRAFT)).isEmpty();
+    }
+
+    @Test
+    void afterThatA1xServerIsKnownByItsTerm() throws IOException {
+        writeByTheRulesOf1x();
+        write("new", 7, "");
+        Files.writeString(home.resolve("data/naming/meta.properties"), "#a date\nterm=700\n");
+
+        assertThat(check.check(JRAFT)).isPresent();
+    }
+
+    @Test
+    void andOneOf14ThatKeepsNoTermByTheTimeOfItsFiles() throws IOException {
+        writeByTheRulesOf1x();
+        write("new", 7, "");
+        Files.setLastModifiedTime(file("new"), FileTime.from(Instant.now().plusSeconds(30)));
+
+        assertThat(check.check(JRAFT)).isPresent();
+    }
+
+    private void writeByTheRulesOf1x() throws IOException {
+        try (FileLegacyStore store = new FileLegacyStore(home)) {
+            store.load();
+            Datum datum = new Datum(LIST + "new", "{\"instanceList\":[]}", 6, Position.NONE);
+            store.applyAll(List.of(new Change.Put(datum)));
+        }
     }
 
     @Test

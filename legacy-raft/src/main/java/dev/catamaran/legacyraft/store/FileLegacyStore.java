@@ -147,6 +147,11 @@ public final class FileLegacyStore implements LegacyStore {
                 heldBack.read());
     }
 
+    /** Whether a 1.x server has written here since a member of ours did; changes nothing. */
+    public boolean isLastUsedBy1x() throws IOException {
+        return takeover.isLastUsedBy1x();
+    }
+
     /** Writes the files of the last changes again, which a power cut may have taken. */
     private void writeAgain() throws IOException {
         if (ownFiles.isTermOf1x()) {

@@ -16,6 +16,11 @@ final class Takeover {
 
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
 
+    /**
+     * No 1.x server starts so fast, and a member that is killed may not have left its last sign.
+     */
+    private static final long START_OF_1X_MS = 5_000;
+
     private final Home home;
     private final SafeFiles files;
     private final OwnFiles ownFiles;
@@ -37,6 +42,14 @@ final class Takeover {
         if (ownFiles.isTermOf1x() || datumFiles.isAnyWrittenAfter(lastSignOfOurs())) {
             finish(backUp());
         }
+    }
+
+    /** Whether somebody else than a member of ours was the last to write records. */
+    boolean isLastUsedBy1x() throws IOException {
+        return !isDone()
+                || ownFiles.isTermOf1x()
+                || datumFiles.isAnyWrittenAfter(
+                        FileTime.fromMillis(lastSignOfOurs().toMillis() + START_OF_1X_MS));
     }
 
     /**

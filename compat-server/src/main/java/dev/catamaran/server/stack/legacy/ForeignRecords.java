@@ -13,12 +13,15 @@ import java.util.TreeMap;
 /**
  * Records in a home that no member of ours has written. Ours say in which change they were made
  * (docs/adr/0001); a 1.x server does not, and leaves it out when it writes a record of ours. So
- * what is foreign now and was not before was written by a 1.x server since.
+ * what is foreign now and was not before was written by a 1.x server since, unless ours play by the
+ * rules of 1.x: then they write as it does.
  */
 public final class ForeignRecords {
 
     /** Files by what stands in them. */
     private final SortedMap<String, String> files = new TreeMap<>();
+
+    private boolean anyOwn;
 
     /** The next file, with its name below the folder of the datums; one that is broken is none. */
     public void add(String file, String text) {
@@ -30,7 +33,14 @@ public final class ForeignRecords {
     void add(String file, LegacyDatum datum) {
         if (datum.catamaran().isEmpty()) {
             files.put(stamp(datum), file);
+        } else {
+            anyOwn = true;
         }
+    }
+
+    /** Whether no record says in which change it was made, as under the rules of 1.x. */
+    public boolean areAll() {
+        return !anyOwn;
     }
 
     /** Tells one content of a record from another; nobody forges it to harm himself. */
