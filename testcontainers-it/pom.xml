@@ -84,6 +84,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludedGroups>${it.excluded}</excludedGroups>
+          <!-- the cores are for the servers -->
+          <argLine>${test.jvm.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
         <executions>
           <execution>

@@ -1,6 +1,7 @@
 package dev.catamaran.it;
 
 import dev.catamaran.it.report.Witness;
+import dev.catamaran.it.server.ClassArchive;
 import dev.catamaran.server.boot.FaultPlanter;
 import dev.catamaran.tool.members.LaunchSpec;
 import java.io.IOException;
@@ -35,18 +36,22 @@ public final class Distribution {
         Properties properties = new Properties();
         properties.setProperty("java.home", System.getProperty("java.home"));
         serverProperties().forEach(properties::setProperty);
-        return LaunchSpec.from(properties)
-                .orElseThrow(() -> new IllegalStateException("no class path"));
+        LaunchSpec plain =
+                LaunchSpec.from(properties)
+                        .orElseThrow(() -> new IllegalStateException("no class path"));
+        List<String> options = new ArrayList<>(plain.jvmOptions());
+        options.add(ClassArchive.option(plain.classPath()));
+        return new LaunchSpec(plain.java(), options, plain.classPath(), plain.mainClass());
     }
 
-    /** A member with this module's test classes before it, and one of {@link FaultPlanter}'s. */
+    /** A member with this module's test classes beside it, and one of {@link FaultPlanter}'s. */
     LaunchSpec brokenServer(String fault) throws IOException {
         LaunchSpec whole = server();
         Witness.part("catamaran broken by " + fault);
         List<String> options = new ArrayList<>(whole.jvmOptions());
         options.add("-D" + FaultPlanter.PROPERTY + "=" + fault);
         return new LaunchSpec(
-                whole.java(), options, testClasses() + ":" + whole.classPath(), whole.mainClass());
+                whole.java(), options, whole.classPath() + ":" + testClasses(), whole.mainClass());
     }
 
     /** Where this module's own test classes and resources are. */
@@ -66,6 +71,8 @@ public final class Distribution {
         serverProperties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(
                 List.of(
+                        LaunchSpec.QUICK,
+                        "-XX:+UseSerialGC",
                         "-cp",
                         classPath("migration-tool"),
                         "dev.catamaran.tool.command.CatamaranTool"));

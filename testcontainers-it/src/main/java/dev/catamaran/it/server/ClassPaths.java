@@ -44,6 +44,11 @@ final class ClassPaths {
                         .toAbsolutePath());
     }
 
+    /** Where the folders of {@link ClassArchive} are. */
+    Path archives() {
+        return cache.resolve("archives");
+    }
+
     /** Where everything about these jars is remembered. */
     Path folder(Jars wanted) {
         return cache.resolve(wanted.folder());

@@ -4,15 +4,19 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -42,7 +46,37 @@ final class LauncherClasses {
      * @param wantsLogin whether the server has the module that checks logins
      * @throws IOException if they cannot be compiled or written
      */
-    static Path in(Path folder, List<Path> classPath, boolean wantsLogin) throws IOException {
+    static synchronized Path in(Path folder, List<Path> classPath, boolean wantsLogin)
+            throws IOException {
+        try (FileChannel channel = lockFile(folder)) {
+            channel.lock();
+            return compiled(folder, classPath, wantsLogin);
+        }
+    }
+
+    /** A jar that makes a server take this version for its own, when it comes first. */
+    static synchronized Path versionJar(Path folder, String version) throws IOException {
+        Path jar = folder.resolve("version-" + version + ".jar");
+        try (FileChannel channel = lockFile(folder)) {
+            channel.lock();
+            if (!Files.exists(jar)) {
+                try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+                    zip.putNextEntry(new ZipEntry("nacos-version.txt"));
+                    zip.write(("version=" + version + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return jar;
+    }
+
+    /** Runs beside each other share the folder. */
+    private static FileChannel lockFile(Path folder) throws IOException {
+        return FileChannel.open(
+                folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    private static Path compiled(Path folder, List<Path> classPath, boolean wantsLogin)
+            throws IOException {
         Path classes = folder.resolve("launcher");
         Map<String, String> sources = sources(wantsLogin);
         String all = String.join("\n", sources.values());

@@ -305,6 +305,9 @@ public record NacosServer(
             // without it the config module wants its database migrated first
             command.add("-Dnacos.functionMode=naming");
         }
+        if (!release().isSince3()) {
+            command.add(ClassArchive.option(joined(jars())));
+        }
         command.addAll(opens());
         command.addAll(jvmOptions);
         command.addAll(
@@ -329,15 +332,25 @@ public record NacosServer(
             // it also looks for application.properties there
             all.add(seat.home().resolve("conf"));
         }
-        if (!takenFor.isEmpty()) {
-            Path old = Files.createDirectories(folder.resolve("version-" + takenFor));
-            Files.writeString(old.resolve("nacos-version.txt"), "version=" + takenFor + "\n");
-            all.add(old);
-        }
+        all.addAll(jars());
         // 3.x has its own answer to a login that is refused
         boolean answersLogins = wantsLogin && !release().isSince3();
         all.add(LauncherClasses.in(folder, jars, answersLogins));
-        all.addAll(jars);
+        return joined(all);
+    }
+
+    /** Folders of classes come after these, as {@link ClassArchive} needs it. */
+    private List<Path> jars() throws IOException {
+        List<Path> all = new ArrayList<>(fetch());
+        // 2.0 depends on a pom, and with that on its class path a JVM takes no archive
+        all.removeIf(file -> !file.toString().endsWith(".jar"));
+        if (!takenFor.isEmpty()) {
+            all.add(0, LauncherClasses.versionJar(ClassPaths.here().folder(release()), takenFor));
+        }
+        return all;
+    }
+
+    private static String joined(List<Path> all) {
         return all.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
