@@ -3,9 +3,11 @@ package dev.catamaran.it.report;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +17,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The folder of a report. Each trial has a file of its own there as soon as it has ended, so a run
- * that is killed leaves what it had; the pages are made of these files.
+ * that is killed leaves what it had; the pages are made of these files. Several runs may write into
+ * one folder at once.
  *
  * @param folder for example {@code target/compatibility}
- * @param build fingerprint of what is tested; trials of another build are removed
+ * @param build fingerprint of what is tested; trials of another build are left out
  */
 public record Pages(Path folder, String build) {
 
@@ -42,8 +45,18 @@ public record Pages(Path folder, String build) {
      */
     public void add(Trial trial) throws IOException {
         Files.createDirectories(trials());
-        write(file(trial.id()), json(trial));
-        render();
+        // the lock of a file keeps other JVMs out, not other threads
+        synchronized (Pages.class) {
+            try (FileChannel channel =
+                    FileChannel.open(
+                            folder.resolve(".lock"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE)) {
+                channel.lock();
+                write(file(trial.id()), json(trial));
+                render();
+            }
+        }
     }
 
     /** All trials of this build. */
@@ -53,12 +66,10 @@ public record Pages(Path folder, String build) {
             return found;
         }
         try (Stream<Path> files = Files.list(trials())) {
-            for (Path file : files.toList()) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
                 Optional<Trial> trial = read(file);
                 if (trial.isPresent() && trial.get().build().equals(build)) {
                     found.add(trial.get());
-                } else {
-                    Files.delete(file);
                 }
             }
         }

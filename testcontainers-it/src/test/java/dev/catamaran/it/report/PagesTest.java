@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +75,39 @@ class PagesTest {
                 .doesNotContain("<b>", "<script", "http://", "https://");
         assertThat(Files.readString(folder.resolve("compatibility.md")))
                 .contains("| `<b>` | not run | because <of> this |");
+    }
+
+    @Test
+    void runsBesideEachOtherLoseNoTrial() throws Exception {
+        List<Callable<String>> runs = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            Trial trial = trial("new", "test" + i, Trial.Result.PASSED);
+            runs.add(
+                    () -> {
+                        Pages pages = new Pages(folder, "new");
+                        pages.add(trial);
+                        return pages.summary();
+                    });
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(5);
+        try {
+            for (Future<String> run : threads.invokeAll(runs)) {
+                run.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
+
+        assertThat(folder.resolve("compatibility.md")).content().startsWith("20 tests: 20 passed");
+    }
+
+    @Test
+    void aReasonNamesNoFolderOfTheMachine() {
+        Path log = Path.of(System.getProperty("java.io.tmpdir"), "node1/tmp/console.log");
+        Path jar = Path.of(System.getProperty("user.home"), "a.jar");
+
+        assertThat(ReportListener.withoutFolders("--- " + log + " file:" + jar + " /v1/ns"))
+                .isEqualTo("--- $TMPDIR/node1/tmp/console.log file:~/a.jar /v1/ns");
     }
 
     @Test

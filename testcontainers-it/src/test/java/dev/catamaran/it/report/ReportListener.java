@@ -1,6 +1,7 @@
 package dev.catamaran.it.report;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -86,7 +87,7 @@ public final class ReportListener implements TestExecutionListener {
                         name(test),
                         result,
                         seconds,
-                        because,
+                        withoutFolders(because),
                         Witness.take(),
                         Build.pages().build(),
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -96,6 +97,23 @@ public final class ReportListener implements TestExecutionListener {
             // the test has its result without a page
             System.err.println("not in the report: " + trial.test() + ": " + e.getMessage());
         }
+    }
+
+    /** A report is published; where things lay on the machine that made it is not. */
+    static String withoutFolders(String text) {
+        String left = without(text, "catamaran.it.cache", "target/real-servers");
+        left = without(left, "catamaran.root", ".");
+        left = without(left, "java.io.tmpdir", "$TMPDIR");
+        return without(left, "user.home", "~");
+    }
+
+    private static String without(String text, String property, String name) {
+        String folder = System.getProperty(property, "");
+        return folder.isEmpty()
+                ? text
+                : text.replaceAll(
+                        "(?<![\\w.])" + Pattern.quote(Path.of(folder) + "/"),
+                        Matcher.quoteReplacement(name + "/"));
     }
 
     private static Optional<Suite> suite(TestSource source) {
