@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, halted, without disk or out of time, and each of them serves again afterwards.
  */
 @InSuite(Suite.FAULTS)
+@Tag("full")
 class FaultsIT {
 
     private static final int WRITES_PER_SECOND = 40;
@@ -53,7 +54,6 @@ class FaultsIT {
     }
 
     @Test
-    @Tag("full")
     void nothingIsLostWhateverAMemberSuffers() throws Exception {
         List<Step> steps =
                 new ArrayList<>(

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * writes of the whole cluster would wait for it: it lets go of everything that it leads.
  */
 @InSuite(Suite.FAULTS)
+@Tag("full")
 class FullDiskLeaderIT {
 
     private static final String QUERY = "?serviceName=kept&ip=10.0.0.1&port=80&ephemeral=false";

@@ -28,12 +28,12 @@ import tools.jackson.databind.json.JsonMapper;
  * they must not become one at the cost of what clients had written to them.
  */
 @InSuite(Suite.SCALE_OUT_IN)
+@Tag("full")
 class LoneMembersIT {
 
     private static final Duration UP = Duration.ofMinutes(3);
 
     /** Whoever starts later can ask the earlier ones; those that cannot find out while they run. */
-    @Tag("full")
     @Test
     void threeThatHoldRecordsAreNotMadeOneByAList() throws Exception {
         try (ServerCluster cluster = alone(3)) {
@@ -77,7 +77,6 @@ class LoneMembersIT {
     }
 
     /** One by one, while the others still run alone: whoever comes can ask them. */
-    @Tag("full")
     @Test
     void oneIsToldWhatTheOthersHold() throws Exception {
         try (ServerCluster cluster = alone(2)) {
@@ -102,7 +101,6 @@ class LoneMembersIT {
                 && status.path("listNotTaken").asString("").contains("belongs to cluster");
     }
 
-    @Tag("full")
     @Test
     void membersThatHoldNothingBecomeOneWithoutAWord() throws Exception {
         try (ServerCluster cluster = alone(3)) {

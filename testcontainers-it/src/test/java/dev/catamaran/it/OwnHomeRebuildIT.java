@@ -7,6 +7,7 @@ import dev.catamaran.it.dump.LiveClusters;
 import dev.catamaran.it.dump.RegistryDump;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.Addresses;
 import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.ClusterPlan;
@@ -77,6 +78,12 @@ class OwnHomeRebuildIT {
                     assertThat(after.jraftDigest()).as(address).isEqualTo(before.jraftDigest());
                 }
                 LiveClusters.assertAllSay(cluster, expected);
+                if (count > 1) {
+                    Witness.figure(
+                            RealBaselinesIT.ADDRESSES,
+                            "ours, rebuilt",
+                            expected.instances() + " left, every field and the digest equal");
+                }
                 System.err.printf(
                         "REBUILT %d homes of ours: phase %s, epoch %d, all say all after %d s%n",
                         count,

@@ -2,6 +2,7 @@ package dev.catamaran.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.dump.GoldenLoad;
 import dev.catamaran.it.dump.LiveClusters;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -86,14 +88,26 @@ class PlantedAmongRealIT {
                     JoiningIT.cutLogs(cluster.nodes().subList(1, 3), GoldenLoad.expected());
             breakChecksum(cluster.node(2));
 
-            assertThatThrownBy(
-                            () -> {
-                                empty.start();
-                                empty.awaitUp(ENOUGH);
-                                LiveClusters.assertSaysAfterStart(empty, expected);
-                            })
-                    .isNotNull();
+            empty.start();
+            await("the real server to refuse the snapshot")
+                    .atMost(Duration.ofMinutes(8))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .ignoreExceptions()
+                    .until(() -> hasLogged(empty, "Snapshot checksum failed"));
+            assertThatThrownBy(() -> LiveClusters.assertSaysAfterStart(empty, expected))
+                    .isInstanceOf(ConditionTimeoutException.class);
         }
+    }
+
+    private static boolean hasLogged(ServerNode node, String words) throws IOException {
+        try (Stream<Path> files = Files.list(node.logs())) {
+            for (Path log : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(log, StandardCharsets.ISO_8859_1).contains(words)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Of the snapshot that is there, in the text that goes with it to whoever loads it. */

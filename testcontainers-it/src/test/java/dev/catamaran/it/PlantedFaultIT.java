@@ -53,9 +53,13 @@ class PlantedFaultIT {
                         new Step.Move(Phase.JRAFT, false, false));
 
         assertThat(report.verdict()).isEqualTo(RehearsalReport.Verdict.FAILED);
+        assertThat(report.tally().isClean())
+                .as("%s%n%s", report.because(), report.steps())
+                .isFalse();
     }
 
     @Test
+    @Tag("full")
     void aJudgeThatIgnoresDigestsLosesRecordsAndIsCaught() throws Exception {
         RehearsalReport report =
                 rehearse(
@@ -71,6 +75,7 @@ class PlantedFaultIT {
     }
 
     @Test
+    @Tag("full")
     void membersThatServeWritesWithoutKnowingTheEpochAreCaught() throws Exception {
         RehearsalReport report =
                 rehearse(

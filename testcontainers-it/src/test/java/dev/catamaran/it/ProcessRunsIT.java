@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dcatamaran.it.from=SEED} from another one on.
  */
 @InSuite(Suite.FAULTS)
+@Tag("full")
 class ProcessRunsIT {
 
     private static final int WRITES_PER_SECOND = 40;

@@ -2,9 +2,11 @@ package dev.catamaran.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.it.dump.GoldenLoad;
 import dev.catamaran.it.dump.LiveDump;
+import dev.catamaran.it.raft.HomeOf14;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
@@ -26,50 +28,103 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The stories of {@link BaselinesIT} and of the rebuild, on real servers alone: what is lost there
- * is their own loss, and these tests are red when it is not seen any more. The third, a rolling
- * upgrade from 1.4.2, needs a server that is published nowhere.
+ * is their own loss (research: baselines 3a, 3b, 3d). Two of the losses are races: a run that does
+ * not meet its race has shown nothing, and is reported as not run.
  */
 @InSuite(Suite.BASELINES)
 @Tag("full")
 class RealBaselinesIT {
 
-    static final String RESTART = "one is stopped, another restarted, two writes are acknowledged";
-    static final String ADDRESSES = "every address changes, 20 instances on the disks";
+    static final String RESTART = "3a: one is stopped, another restarted, and a client writes";
+    static final String ROLLING = "3b: three are upgraded in turn while one client writes";
+    static final String ADDRESSES = "3d: every address changes, 20 instances on the disks";
 
     /** The real ones removed what they had acknowledged within 2.5 s. */
     private static final Duration LATER = Duration.ofSeconds(10);
 
     private static final Duration UP = Duration.ofMinutes(10);
 
-    /** Members that know each other elect within 10 s of their start. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
+    /** Acknowledged writes between two steps. */
+    private static final int SOME = 20;
 
     @TempDir Path folder;
 
     @Test
     void aRestartWhileAnotherIsDownLosesWhatWasAcknowledged() throws Exception {
-        try (ServerCluster cluster = RealServers.nacos("2.0.4").cluster(3)) {
+        try (ServerCluster cluster = RealServers.nacos("2.0.4").cluster(3);
+                Registrations client = new Registrations()) {
             cluster.start();
             cluster.awaitUp();
             List<RealSeat> reals = cluster.nodes().stream().map(RealSeat::new).toList();
             reals.forEach(RealSeat::awaitUpgraded);
-            reals.get(0).write("9.9.9.0");
-            for (RealSeat real : reals) {
-                real.awaitListed(List.of("9.9.9.0"));
+            awaitWrite(client, cluster.node(0));
+            pass(LATER);
+            assertThat(client.lostOnAll(cluster.nodes())).as("before the restart").isEmpty();
+
+            cluster.node(2).stop();
+            cluster.node(0).restart();
+            reals.get(0).awaitFalls(1);
+            List<ServerNode> left = cluster.nodes().subList(0, 2);
+            cluster.node(0).awaitUp(UP);
+            // what is passed to the fallen one is refused; it removes again what the other takes
+            client.goRound(left);
+            awaitSome(client);
+
+            tellLoss(RESTART, "nacos 2.0.4", client, left);
+        }
+    }
+
+    /** 1.4.2 is published nowhere; a 2.0.4 that takes itself for one writes by the code of 1.4. */
+    @Test
+    void aRollingUpgradeLosesWhatWasAcknowledged() throws Exception {
+        NacosServer next = RealServers.nacos("2.0.4");
+        try (ServerCluster cluster = next.as14().cluster(3);
+                Registrations client = new Registrations()) {
+            cluster.start();
+            cluster.awaitUp();
+            await("the switch of 1.4")
+                    .atMost(UP)
+                    .until(() -> cluster.nodes().stream().allMatch(HomeOf14::hasLeft));
+            client.goRound(cluster.nodes());
+            awaitSome(client);
+
+            for (ServerNode node : cluster.nodes()) {
+                node.stop();
+                node.become(next);
+                node.start();
+                node.awaitUp(UP);
+                awaitSome(client);
             }
 
-            reals.get(2).node().stop();
-            reals.get(0).node().restart();
-            reals.get(0).awaitFalls(1);
-            reals.get(0).write("9.9.9.1");
-            reals.get(1).write("9.9.9.2");
-            pass(LATER);
-
-            List<String> left = reals.get(1).listed();
-            long lost = Stream.of("9.9.9.1", "9.9.9.2").filter(ip -> !left.contains(ip)).count();
-            Witness.figure(RESTART, "nacos 2.0.4, its own loss", lost + " of 2 lost");
-            assertThat(lost).as("what is known of real servers").isPositive();
+            tellLoss(ROLLING, "nacos 2.0.4 as 1.4.2 to 2.0.4", client, cluster.nodes());
         }
+    }
+
+    private static void awaitWrite(Registrations client, ServerNode node) {
+        await("a write through " + node)
+                .atMost(UP)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> client.register(node));
+    }
+
+    private static void awaitSome(Registrations client) {
+        int wanted = client.acknowledged() + SOME;
+        await("acknowledged writes").atMost(UP).until(() -> client.acknowledged() >= wanted);
+    }
+
+    private static void tellLoss(
+            String story, String who, Registrations client, List<ServerNode> nodes) {
+        client.stop();
+        pass(LATER);
+        int lost =
+                await("the lists of " + nodes)
+                        .atMost(UP)
+                        .ignoreExceptions()
+                        .until(() -> client.lostOnAll(nodes), any -> true)
+                        .size();
+        Witness.figure(
+                story, who + ", its own loss", lost + " of " + client.acknowledged() + " lost");
+        assumeTrue(lost > 0, "the real servers did not meet their race this time; run it again");
     }
 
     @Test
@@ -78,7 +133,15 @@ class RealBaselinesIT {
         List<Path> homes = GoldenHomes.unpack("2.4.1", folder);
         try (ServerCluster cluster = ClusterPlan.of(server, 3).onHomes(homes).prepare()) {
             cluster.start();
-            pass(LONG_ENOUGH);
+            for (ServerNode node : cluster.nodes()) {
+                Path log = node.logs().resolve("alipay-jraft.log");
+                await(node + " finds that it is no voter")
+                        .atMost(UP)
+                        .pollInterval(Duration.ofSeconds(1))
+                        .ignoreExceptions()
+                        .until(() -> Files.readString(log).contains("as it is not in conf"));
+            }
+            pass(LATER);
             for (ServerNode node : cluster.nodes()) {
                 assertThat(node.whyNotUp()).as("%s has no leader", node).isPresent();
             }

@@ -52,7 +52,10 @@ class RebuildAfterAddressChangeIT {
                 "2.4.1 homes on 2.4.3",
                 ClusterPlan.of(server, 3).onHomes(homes).at(now),
                 GoldenHomes.said241());
-        Witness.figure(RealBaselinesIT.ADDRESSES, "rebuilt by ours", "20 left, every field equal");
+        Witness.figure(
+                RealBaselinesIT.ADDRESSES,
+                "nacos 2.4.3, rebuilt by ours",
+                "20 left, every field equal");
         tool.verified(homes);
 
         ToolRun.Said undo = tool.rebuild(over("undo", homes));

@@ -19,6 +19,7 @@ import dev.catamaran.tool.writers.LoadSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * plays each order ten times.
  */
 @InSuite(Suite.ACCIDENTAL_DOWNGRADE_NEVER)
+@Tag("full")
 class RestartIT {
 
     private static final int WRITES_PER_SECOND = 40;

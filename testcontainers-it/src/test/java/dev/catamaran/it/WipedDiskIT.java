@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * asks peers that have replayed nothing yet, and must not conclude that nobody ever decided.
  */
 @InSuite(Suite.FAULTS)
+@Tag("full")
 class WipedDiskIT {
 
     private static final String QUERY = "?serviceName=kept&ip=10.0.0.1&port=80&ephemeral=false";

@@ -109,6 +109,18 @@ public final class NacosApi implements AutoCloseable {
     }
 
     /**
+     * Posts as another member would: a server without a leader refuses everybody else.
+     *
+     * @throws IOException if no answer came
+     */
+    public Reply postAsMember(String path, Map<String, String> parameters) throws IOException {
+        HttpUriRequestBase request = new HttpUriRequestBase("POST", uri(path, parameters));
+        request.addHeader(IDENTITY);
+        request.addHeader("User-Agent", "Nacos-Server:1.3.2");
+        return http.execute(request, NacosApi::reply);
+    }
+
+    /**
      * Sends a request without a body; the parameters go into the query.
      *
      * @throws IOException if no answer came: it may have been done all the same

@@ -10,6 +10,7 @@ import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.server.NacosClient.Subscription;
 import dev.catamaran.it.server.ServerCluster;
+import dev.catamaran.it.writers.Writers;
 import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class RealClientsIT {
 
-    private static final String VERSIONS = "1.1.4,1.4.7,2.0.4,2.2.4,2.3.3,2.5.2,3.2.1";
+    private static final String VERSIONS = "1.1.4,1.4.7,2.0.4,2.1.2,2.2.4,2.3.3,2.4.3,2.5.2,3.2.1";
     private static final Duration LONG = Duration.ofMinutes(2);
 
     @TempDir private Path folder;
@@ -44,20 +45,28 @@ class RealClientsIT {
         try (ServerCluster cluster = OurCluster.started(OurCluster.kind())) {
             List<String> versions =
                     List.of(System.getProperty("catamaran.it.clients", VERSIONS).split(",", -1));
-            try {
+            List<String> members = cluster.addresses();
+            try (Writers writers =
+                    Writers.start(members, List.of("w1", "w2", "w3"), List.of(), 1, folder)) {
                 for (String version : versions) {
                     Witness.part("client " + version);
                     NacosClient client = NacosClient.connect(version, cluster.addresses(), folder);
                     clients.put(client, client.subscribe("everybody"));
                 }
                 everyoneRegisters("legacy");
+                writers.judge("legacy", clients.keySet());
+                writers.compareDigests(members);
                 for (Phase phase :
                         List.of(Phase.MIRRORING, Phase.JRAFT, Phase.MIRRORING, Phase.JRAFT)) {
                     OurCluster.climb(cluster.addresses(), phase);
                 }
                 everyoneRegisters("jraft");
+                writers.judge("jraft", clients.keySet());
+                writers.compareDigests(members);
                 OurCluster.climb(cluster.addresses(), Phase.FINALIZED);
                 everyoneRegisters("finalized");
+                writers.judge("finalized", clients.keySet());
+                writers.compareDigests(members);
             } finally {
                 for (NacosClient client : clients.keySet()) {
                     client.close();

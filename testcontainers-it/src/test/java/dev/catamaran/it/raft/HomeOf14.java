@@ -50,7 +50,7 @@ public final class HomeOf14 {
     }
 
     /** Whether a server says that the raft of 1.x has stopped. */
-    static boolean hasLeft(ServerNode node) {
+    public static boolean hasLeft(ServerNode node) {
         try {
             NacosApi.Reply reply = node.api().get("/v1/ns/raft/leader", Map.of());
             return reply.text().contains("old raft protocol already stop");

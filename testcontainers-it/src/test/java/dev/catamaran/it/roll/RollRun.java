@@ -14,6 +14,7 @@ import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.writers.Writers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,9 @@ final class RollRun implements AutoCloseable {
                 System.out.printf("%tT %s%n", System.currentTimeMillis(), step.line());
                 take(step);
                 writers.judge("\"" + step.line() + "\" of " + plan.text());
+                if (step instanceof RollStep.Move) {
+                    writers.compareDigests(cluster.addresses());
+                }
             }
         }
     }
@@ -159,6 +163,8 @@ final class RollRun implements AutoCloseable {
         cluster.list(listed);
         for (ServerNode node : cluster.nodes()) {
             HomeOf14.leaveOutWhat14HasNot(node.home());
+            // as docs/runbooks/new-attempt.md says: their RocksDB reads no logs of ours
+            Files.move(node.home().resolve("data/protocol/raft"), node.home().resolve("groups"));
             node.become(first);
             node.start();
         }

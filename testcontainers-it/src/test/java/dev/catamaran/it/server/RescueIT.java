@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  * real server, whose own answers are then those of the old cluster.
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
+@Tag("full")
 class RescueIT {
 
     private static final Duration UP = Duration.ofMinutes(3);

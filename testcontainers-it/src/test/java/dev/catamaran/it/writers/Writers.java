@@ -71,6 +71,11 @@ public final class Writers implements AutoCloseable {
 
     /** Every client is served, and every member has what was acknowledged. */
     public void judge(String when) {
+        judge(when, clients);
+    }
+
+    /** The same, as these published clients see it. */
+    public void judge(String when, Iterable<NacosClient> readers) {
         List<Integer> before = writers.stream().map(SeatWriter::acknowledged).toList();
         await("every client is served after " + when)
                 .atMost(SETTLED)
@@ -88,12 +93,27 @@ public final class Writers implements AutoCloseable {
                 await("all members and clients have " + writer.service() + " after " + when)
                         .atMost(SETTLED)
                         .ignoreExceptions()
-                        .untilAsserted(() -> assertWhole(writer));
+                        .untilAsserted(() -> assertWhole(writer, readers));
             }
         }
     }
 
-    private void assertWhole(SeatWriter writer) throws IOException {
+    /** All writers wait while the digests of these members of ours are compared. */
+    public void compareDigests(List<String> members) {
+        holding(0, () -> Digests.assertEqual(members));
+    }
+
+    private void holding(int from, Runnable look) {
+        if (from == writers.size()) {
+            look.run();
+            return;
+        }
+        synchronized (writers.get(from)) {
+            holding(from + 1, look);
+        }
+    }
+
+    private void assertWhole(SeatWriter writer, Iterable<NacosClient> readers) throws IOException {
         List<Call> calls = history.calls();
         List<FinalView> views = new ArrayList<>();
         for (SeatWriter other : writers) {
@@ -113,7 +133,7 @@ public final class Writers implements AutoCloseable {
         assertThat(views.stream().map(FinalView::seen).distinct()).as("equal copies").hasSize(1);
         Set<String> shown = new TreeSet<>();
         views.get(0).seen().keySet().forEach(record -> shown.add(record.address()));
-        for (NacosClient client : clients) {
+        for (NacosClient client : readers) {
             Set<String> found = new TreeSet<>();
             client.find(writer.service()).forEach(one -> found.add(one.split(" ", 2)[0]));
             assertThat(found).as("%s", client).isEqualTo(shown);

@@ -41,13 +41,18 @@ public final class FaultPlanter
     /** Real servers are told no version, as by one of 1.x. */
     public static final String REPORTS_NO_VERSION = "reports-no-version";
 
+    /** Every candidate of the raft of 1.x gets the vote, in whatever term. */
+    public static final String VOTES_FOR_ALL = "votes-for-all";
+
     /** A member dies at a failpoint that a file in its home names, see {@link DeadlyClockwork}. */
     public static final String DIES_WHEN_TOLD = "dies-when-told";
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         String fault = System.getProperty(PROPERTY, "");
-        if (!fault.isEmpty()) {
+        if (fault.equals(VOTES_FOR_ALL)) {
+            context.getBeanFactory().registerSingleton("carelessVoter", new CarelessVoter());
+        } else if (!fault.isEmpty()) {
             context.addBeanFactoryPostProcessor(
                     factory -> factory.addBeanPostProcessor(new Planting(fault, context)));
         }
