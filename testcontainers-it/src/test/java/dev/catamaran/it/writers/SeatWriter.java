@@ -171,11 +171,16 @@ final class SeatWriter {
     }
 
     /** Ends after what it is doing, and removes what is there of its own. */
-    synchronized void end() {
+    synchronized void removeOwn() {
         ends = true;
         for (InstanceKey record : open) {
             send("DELETE", record, 1);
         }
+    }
+
+    /** Ends after what it is doing. */
+    synchronized void end() {
+        ends = true;
         seat.close();
     }
 }

@@ -140,6 +140,11 @@ public final class Writers implements AutoCloseable {
         }
     }
 
+    /** For servers that outlive the test; it takes real servers minutes after a long one. */
+    void removeOwn() {
+        writers.forEach(SeatWriter::removeOwn);
+    }
+
     @Override
     public void close() throws IOException {
         long acknowledged = writers.stream().mapToLong(SeatWriter::acknowledged).sum();

@@ -60,8 +60,12 @@ class YourServersIT {
     private void write(List<String> members) throws IOException {
         Witness.seed(seed);
         try (Writers writers = writers(members)) {
-            for (int round = 1; round <= 5; round++) {
-                writers.judge("round " + round);
+            try {
+                for (int round = 1; round <= 5; round++) {
+                    writers.judge("round " + round);
+                }
+            } finally {
+                writers.removeOwn();
             }
         }
     }
