@@ -50,6 +50,8 @@
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
+    <opentest4j.version>1.3.0</opentest4j.version>
     <archunit.version>1.4.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -205,6 +207,16 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.testcontainers</groupId>
+        <artifactId>testcontainers</artifactId>
+        <version>${testcontainers.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.opentest4j</groupId>
+        <artifactId>opentest4j</artifactId>
+        <version>${opentest4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -14,6 +14,8 @@
   <properties>
     <!-- tests of this tag take minutes each and run with -Pfull only -->
     <it.excluded>full</it.excluded>
+    <!-- the fast gear never asks an image registry -->
+    <catamaran.it.pull>false</catamaran.it.pull>
   </properties>
 
   <dependencies>
@@ -37,6 +39,15 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+    </dependency>
+    <!-- a fault that cannot be injected skips the test -->
+    <dependency>
+      <groupId>org.opentest4j</groupId>
+      <artifactId>opentest4j</artifactId>
     </dependency>
     <!-- scripted 1.x servers -->
     <dependency>
@@ -83,6 +94,15 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- else Testcontainers pulls images of its own; it reads these nowhere else -->
+          <environmentVariables>
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
+          </environmentVariables>
+          <systemPropertyVariables>
+            <catamaran.it.mode>process</catamaran.it.mode>
+            <catamaran.it.pull>${catamaran.it.pull}</catamaran.it.pull>
+          </systemPropertyVariables>
           <excludedGroups>${it.excluded}</excludedGroups>
           <!-- the cores are for the servers -->
           <argLine>${test.jvm.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
@@ -134,6 +154,7 @@
       <id>full</id>
       <properties>
         <it.excluded/>
+        <catamaran.it.pull>true</catamaran.it.pull>
       </properties>
     </profile>
   </profiles>

@@ -15,13 +15,10 @@ import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.tool.members.LaunchSpec;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,8 +35,6 @@ class FaultsBesideRealIT {
     /** Longer than an election of real servers. */
     private static final Duration HURT = Duration.ofSeconds(12);
 
-    @TempDir Path folder;
-
     /** Something that happens to a member, and its end. */
     private record Harm(String name, Deed begins, Deed ends) {}
 
@@ -53,16 +48,16 @@ class FaultsBesideRealIT {
         NacosServer real = RealServers.nacos(version).withExternalDatabase();
         List<String> all = Addresses.free(3);
         LaunchSpec server = Distribution.here().server();
-        Optional<LaunchSpec> withClocks = Harms.withOwnClocks(server, folder);
         CatamaranServer ours =
-                new CatamaranServer(withClocks.orElse(server), List.of())
+                new CatamaranServer(server, List.of())
                         .setting("catamaran.planned", all.get(2))
                         .setting("catamaran.join", "yes");
         try (ServerCluster cluster = ClusterPlan.of(List.of(real, real, ours)).at(all).prepare()) {
+            cluster.node(2).faults().installClock();
             begin(cluster, version);
             ServerNode victim = cluster.node(2);
             try (BusyClients clients = BusyClients.of(cluster.nodes())) {
-                for (Harm harm : harms(withClocks.isPresent())) {
+                for (Harm harm : harms()) {
                     lead(cluster.node(0), victim);
                     clients.awaitMore("led by ours, before " + harm.name());
                     harm.begins().doTo(victim);
@@ -79,7 +74,7 @@ class FaultsBesideRealIT {
         }
     }
 
-    private static List<Harm> harms(boolean withClocks) {
+    private static List<Harm> harms() {
         List<Harm> harms =
                 new ArrayList<>(
                         List.of(
@@ -87,16 +82,14 @@ class FaultsBesideRealIT {
                                 new Harm("a halt", ServerNode::pause, ServerNode::resume),
                                 new Harm(
                                         "a full disk",
-                                        node -> Harms.takeRoom(node.pid()),
-                                        node -> Harms.giveRoom(node.pid()))));
-        if (withClocks) {
-            for (long seconds : new long[] {3_600, -3_600}) {
-                harms.add(
-                        new Harm(
-                                "a clock step of " + seconds + " s",
-                                node -> Harms.setClock(node.home(), seconds),
-                                node -> Harms.setClock(node.home(), 0)));
-            }
+                                        node -> node.faults().fillDisk(),
+                                        node -> node.faults().heal())));
+        for (long seconds : new long[] {3_600, -3_600}) {
+            harms.add(
+                    new Harm(
+                            "a clock step of " + seconds + " s",
+                            node -> node.faults().skewClock(Duration.ofSeconds(seconds)),
+                            node -> node.faults().heal()));
         }
         return harms;
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param parts servers, homes and clients, for example {@code nacos 2.0.4 as 1.4.2}, {@code home of
  *     1.4.2}, {@code client 2.5.2}, {@code catamaran}, {@code servers at 10.0.0.1:8848}
- * @param ways how servers ran: {@code process}, {@code docker}, {@code image …}, {@code address}
+ * @param ways how servers ran: {@code process}, {@code locally built image} and the like
  * @param seeds seeds of what was drawn
  * @param figures what is to stand side by side
  */

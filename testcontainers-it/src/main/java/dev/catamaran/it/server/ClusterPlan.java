@@ -77,6 +77,21 @@ public record ClusterPlan(
         return new ClusterPlan(kinds, newAddresses, homes, alsoListed, isStandalone);
     }
 
+    /**
+     * The same with a network stack for each server, which partitions and slow links need: that of
+     * its container, or a network namespace for its process.
+     *
+     * @throws FaultUnsupported if this machine cannot give them one
+     */
+    public ClusterPlan isolated() {
+        return isolated(ServerMode.chosen());
+    }
+
+    /** As {@link #isolated()}, in this mode whichever was chosen. */
+    public ClusterPlan isolated(ServerMode mode) {
+        return at(mode.isolatedAddresses(kinds.size()));
+    }
+
     /** The same on these homes, in place. */
     public ClusterPlan onHomes(List<Path> newHomes) {
         return new ClusterPlan(kinds, addresses, newHomes, alsoListed, isStandalone);

@@ -2,7 +2,6 @@ package dev.catamaran.it.server;
 
 import static java.util.Objects.requireNonNull;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -11,25 +10,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.testcontainers.DockerClientFactory;
 
-/**
- * Containers on a network of this JVM, which leads nowhere else. Homes and jars are mounted where
- * they are, so a server starts by the same command as without a container. Nothing is pulled.
- */
+/** Containers on a network of this JVM, which leads nowhere else. */
 final class Containers {
 
     /** The usual port: each server has an address of its own. */
     private static final int PORT = 8848;
 
     private static final String LABEL = "catamaran.it";
+    private static final String RANGE = "10.213.";
     private static final int SUBNET_TRIES = 20;
 
     /** The first two addresses are those of the network and of this machine in it. */
@@ -41,7 +37,6 @@ final class Containers {
     private final String network;
     private final String subnet;
     private final AtomicInteger nextHost = new AtomicInteger(FIRST_HOST);
-    private final AtomicInteger started = new AtomicInteger();
 
     private Containers(String image, String network, String subnet) {
         this.image = image;
@@ -74,9 +69,31 @@ final class Containers {
         return containers;
     }
 
+    /** Whether this is the address of a container. */
+    static boolean has(String address) {
+        return address.startsWith(RANGE);
+    }
+
+    /**
+     * Without these settings Testcontainers pulls two images of its own, for minutes if it cannot.
+     */
+    private static void demandNoHiddenPulls() throws IOException {
+        boolean pullsNothing =
+                Boolean.parseBoolean(System.getenv("TESTCONTAINERS_RYUK_DISABLED"))
+                        && System.getenv("TESTCONTAINERS_HOST_OVERRIDE") != null;
+        if (!pullsNothing && !Boolean.getBoolean(Images.PULL)) {
+            throw new IOException(
+                    "Testcontainers would pull images; set TESTCONTAINERS_RYUK_DISABLED=true"
+                            + " and TESTCONTAINERS_HOST_OVERRIDE=localhost, or -D"
+                            + Images.PULL
+                            + "=true");
+        }
+    }
+
     private static Made make() {
         try {
-            DockerCommand.docker("version", "--format", "{{.Server.Version}}");
+            Commands.docker("version", "--format", "{{.Server.Version}}");
+            demandNoHiddenPulls();
             sweep();
             String java = System.getProperty("java.home");
             String image = image(java);
@@ -88,8 +105,11 @@ final class Containers {
             if (NetworkInterface.getByInetAddress(InetAddress.getByName(subnet + ".1")) == null) {
                 throw new IOException("the engine's networks are not on this machine");
             }
-            DockerCommand.docker(
+            Commands.docker(
                     "run", "--rm", "--network", name, image, java + "/bin/java", "-version");
+            if (!DockerClientFactory.instance().isDockerAvailable()) {
+                throw new IOException("Testcontainers does not find the engine; set DOCKER_HOST");
+            }
             return new Made(made, "");
         } catch (IOException e) {
             System.err.println("NO CONTAINERS on this machine: " + e.getMessage());
@@ -100,10 +120,10 @@ final class Containers {
     /** Ends what a JVM that was killed has left. */
     private static void sweep() throws IOException {
         for (String container : left("ps", "--all")) {
-            DockerCommand.docker("rm", "--force", container);
+            Commands.docker("rm", "--force", container);
         }
         for (String network : left("network", "ls")) {
-            DockerCommand.docker("network", "rm", network);
+            Commands.docker("network", "rm", network);
         }
     }
 
@@ -111,7 +131,7 @@ final class Containers {
         List<String> command = new ArrayList<>(List.of(list));
         command.addAll(List.of("--filter", "label=" + LABEL));
         command.addAll(List.of("--format", "{{.ID}} {{.Label \"" + LABEL + "\"}}"));
-        return DockerCommand.docker(command.toArray(String[]::new))
+        return Commands.docker(command.toArray(String[]::new))
                 .lines()
                 .map(line -> line.split(" ", 2))
                 .filter(found -> ProcessHandle.of(Long.parseLong(found[1])).isEmpty())
@@ -121,15 +141,15 @@ final class Containers {
 
     private static String image(String java) throws IOException {
         String version = System.getProperty("java.runtime.version").replaceAll("[^0-9.]+", "-");
-        String name = LABEL + "-java:" + version + "-" + Integer.toHexString(java.hashCode());
-        if (DockerCommand.docker("images", "--quiet", name).isEmpty()) {
+        String name = LABEL + "-base:" + version + "-" + Integer.toHexString(java.hashCode());
+        if (Commands.docker("images", "--quiet", name).isEmpty()) {
             Path script = Files.createTempFile("java-image", ".sh");
             try (InputStream in =
                     requireNonNull(
                             Containers.class.getResourceAsStream("java-image.sh"),
                             "java-image.sh is missing from this jar")) {
                 Files.write(script, in.readAllBytes());
-                DockerCommand.run(List.of("sh", script.toString(), java, name));
+                Commands.run(List.of("sh", script.toString(), java, name));
             } finally {
                 Files.deleteIfExists(script);
             }
@@ -141,9 +161,9 @@ final class Containers {
     private static String network(String name) throws IOException {
         Random random = new Random();
         for (int i = 1; ; i++) {
-            String subnet = "10.213." + random.nextInt(256);
+            String subnet = RANGE + random.nextInt(256);
             try {
-                DockerCommand.docker(
+                Commands.docker(
                         "network",
                         "create",
                         "--internal",
@@ -179,37 +199,84 @@ final class Containers {
         return image;
     }
 
-    /**
-     * Starts a server that brings all it needs.
-     *
-     * @param rest what follows name and network: options, then the image
-     */
-    RunningServer startImage(List<String> rest, Seat seat, Path console) throws IOException {
-        String name = network + "-" + started.incrementAndGet();
-        List<String> run = begin(name, seat);
-        run.addAll(rest);
-        return new ContainerServer(name, ServerProcess.start(run, seat.home(), console));
-    }
-
-    private List<String> begin(String name, Seat seat) {
-        List<String> run = new ArrayList<>(List.of("docker", "run", "--rm", "--interactive"));
-        run.addAll(List.of("--name", name));
-        run.addAll(List.of("--label", LABEL + "=" + ProcessHandle.current().pid()));
-        run.addAll(List.of("--network", network, "--ip", Addresses.host(seat.address())));
-        return run;
-    }
-
-    RunningServer start(List<String> command, Seat seat, Path console) throws IOException {
-        String name = network + "-" + started.incrementAndGet();
-        List<String> run = begin(name, seat);
-        run.addAll(List.of("--user", owner(seat.home()), "--workdir", seat.home().toString()));
-        run.addAll(List.of("--volume", seat.home() + ":" + seat.home()));
-        for (Path folder : read(command)) {
-            run.addAll(List.of("--volume", folder + ":" + folder + ":ro"));
+    /** Starts an image of the official layout. */
+    RunningServer start(ImageServer server, Seat seat, Path console) throws IOException {
+        if (!Images.isAvailable(server.image())) {
+            throw new IOException(
+                    "the engine has no %s: build it, or check its name and pull it (-D%s=true)"
+                            .formatted(server.title(), Images.PULL));
         }
-        run.add(image);
-        run.addAll(command);
-        return new ContainerServer(name, ServerProcess.start(run, seat.home(), console));
+        ServerContainer container =
+                new ServerContainer(server.image(), console).withEnv(ImageServer.environment(seat));
+        for (String folder : List.of("data", "logs")) {
+            container.mount(seat.home().resolve(folder) + ":" + ImageServer.HOME + "/" + folder);
+        }
+        return new ContainerServer(run(container, seat), () -> reclaim(seat.home()));
+    }
+
+    /** Starts a java command in an image of its jars; the home and class folders are mounted. */
+    RunningServer start(
+            ServerKind kind,
+            List<String> command,
+            Map<String, String> environment,
+            Seat seat,
+            Path console)
+            throws IOException {
+        List<Path> classPath = Images.classPath(command);
+        List<Path> jars = classPath.stream().filter(Files::isRegularFile).toList();
+        String owner = owner(seat.home());
+        ServerContainer container =
+                new ServerContainer(Images.build(image, kind, jars), console)
+                        .withEnv(environment)
+                        .withCommand(command.toArray(String[]::new))
+                        .withWorkingDirectory(seat.home().toString())
+                        .withCreateContainerCmdModifier(create -> create.withUser(owner));
+        container.mount(seat.home() + ":" + seat.home());
+        Stream<Path> archives =
+                command.stream()
+                        .filter(option -> option.startsWith("-XX:SharedArchiveFile="))
+                        .map(option -> Path.of(option.split("=", 2)[1]))
+                        .filter(Files::exists);
+        Stream.concat(classPath.stream().filter(Files::isDirectory), archives)
+                .filter(place -> !place.startsWith(seat.home()))
+                .distinct()
+                .forEach(place -> container.mount(place + ":" + place + ":ro"));
+        return new ContainerServer(run(container, seat), () -> {});
+    }
+
+    private ServerContainer run(ServerContainer container, Seat seat) throws IOException {
+        String host = Addresses.host(seat.address());
+        try {
+            container
+                    .withNetworkMode(network)
+                    .withLabel(LABEL, Long.toString(ProcessHandle.current().pid()))
+                    .withCreateContainerCmdModifier(create -> create.withIpv4Address(host))
+                    .start();
+            return container;
+        } catch (RuntimeException e) {
+            throw new IOException("cannot start a container at " + seat.address(), e);
+        }
+    }
+
+    /** Official images write as root; the tests and the next server on the seat need the files. */
+    private void reclaim(Path home) {
+        try {
+            String owner = owner(home);
+            if (!owner.startsWith("0:")) {
+                Commands.docker(
+                        "run",
+                        "--rm",
+                        "--network=none",
+                        "--volume=" + home + ":/home",
+                        image,
+                        "/bin/chown",
+                        "-R",
+                        owner,
+                        "/home");
+            }
+        } catch (IOException e) {
+            System.err.println("files in " + home + " stay another user's: " + e.getMessage());
+        }
     }
 
     /** What it writes belongs to who runs the tests, and can be removed. */
@@ -217,30 +284,15 @@ final class Containers {
         return Files.getAttribute(home, "unix:uid") + ":" + Files.getAttribute(home, "unix:gid");
     }
 
-    /** Folders with everything on the class path: the two first names of each of its places. */
-    private static Set<Path> read(List<String> command) {
-        String classPath = command.get(command.indexOf("-cp") + 1);
-        return Stream.of(classPath.split(File.pathSeparator, -1))
-                .map(Path::of)
-                .filter(Files::exists)
-                .map(
-                        place ->
-                                place.getRoot()
-                                        .resolve(
-                                                place.subpath(
-                                                        0, Math.min(2, place.getNameCount()))))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     private void remove() {
         try {
             for (String container :
-                    DockerCommand.docker("ps", "--all", "--quiet", "--filter", "network=" + network)
+                    Commands.docker("ps", "--all", "--quiet", "--filter", "network=" + network)
                             .lines()
                             .toList()) {
-                DockerCommand.docker("rm", "--force", container);
+                Commands.docker("rm", "--force", container);
             }
-            DockerCommand.docker("network", "rm", network);
+            Commands.docker("network", "rm", network);
         } catch (IOException e) {
             // the next run sweeps
         }

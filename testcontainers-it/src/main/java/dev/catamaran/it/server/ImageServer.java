@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +22,7 @@ public record ImageServer(String image) implements ServerKind {
     /** System property: the image that suites are to try. */
     public static final String PROPERTY = "server.image";
 
-    private static final String HOME = "/home/nacos";
+    static final String HOME = "/home/nacos";
     private static final int TOKEN_BYTES = 32;
 
     public ImageServer {
@@ -47,22 +45,29 @@ public record ImageServer(String image) implements ServerKind {
         Files.createDirectories(seat.home().resolve("logs"));
     }
 
-    /** What follows {@code docker run} and the name, network and address of the container. */
+    /** None: the image has its entry point. */
     @Override
     public List<String> command(Seat seat) {
-        List<String> command = new ArrayList<>();
-        for (String folder : List.of("data", "logs")) {
-            Path here = seat.home().resolve(folder);
-            command.addAll(List.of("--volume", here + ":" + HOME + "/" + folder));
+        return List.of();
+    }
+
+    /**
+     * Keeps one server from knocking at the made-up addresses of a load; with {@code debug} the
+     * switch is neither stored nor passed on.
+     */
+    static void switchHealthChecksOff(NacosApi api) throws IOException {
+        NacosApi.Reply reply =
+                api.send(
+                        "PUT",
+                        "/v1/ns/operator/switches",
+                        Map.of("entry", "healthCheckEnabled", "value", "false", "debug", "true"));
+        if (!reply.isOk()) {
+            System.err.println("HEALTH CHECKS STAY ON at " + api.address() + ": " + reply);
         }
-        environment(seat)
-                .forEach((key, value) -> command.addAll(List.of("--env", key + "=" + value)));
-        command.add(image);
-        return command;
     }
 
     /** The names are those of the official image; others mean nothing to it. */
-    private static Map<String, String> environment(Seat seat) {
+    static Map<String, String> environment(Seat seat) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("MODE", seat.isStandalone() ? "standalone" : "cluster");
         all.put("NACOS_SERVERS", String.join(" ", seat.members()));
@@ -73,6 +78,11 @@ public record ImageServer(String image) implements ServerKind {
         all.put("JVM_XMS", "256m");
         all.put("JVM_XMX", "512m");
         all.put("JVM_XMN", "128m");
+        // as in application.properties: a service without instances outlives any test
+        all.put(
+                "JAVA_OPT",
+                "-Dnacos.naming.empty-service.auto-clean=false"
+                        + " -Dnacos.naming.clean.empty-service.expired-time=3600000");
         // wanted even where nobody logs in; any key will do
         all.put("NACOS_AUTH_ENABLE", "false");
         all.put("NACOS_AUTH_TOKEN", Base64.getEncoder().encodeToString(new byte[TOKEN_BYTES]));

@@ -162,10 +162,10 @@ public record NacosServer(
      * members of ours do not run. Configurations are not shared.
      */
     public NacosServer withExternalDatabase() {
-        if (!release().hasConfig()) {
-            return this;
-        }
         NacosServer alone = jvmOption("-DembeddedStorage=false");
+        if (!release().hasConfig()) {
+            return alone;
+        }
         for (Map.Entry<String, String> one : EXTERNAL_DATABASE.entrySet()) {
             alone = alone.setting(one.getKey(), one.getValue());
         }
@@ -215,6 +215,11 @@ public record NacosServer(
      */
     public List<Path> fetch() throws IOException {
         return ClassPaths.here().of(release());
+    }
+
+    /** Whether the official image can play it: a 2.x of which nothing was changed. */
+    boolean isAsReleased() {
+        return equals(of(version)) && !release().isSince3();
     }
 
     /** Its main class, compiled. */

@@ -27,7 +27,7 @@ public final class ReleaseImage {
      */
     public static ImageServer of(NacosServer server) throws IOException {
         Containers containers = Containers.here();
-        String name = "catamaran.it-nacos:" + server.version();
+        String name = "catamaran.it-nacos:v" + server.version();
         Path folder = Files.createTempDirectory("release-image");
         try {
             Path home = Files.createDirectories(folder.resolve("home"));
@@ -59,7 +59,7 @@ public final class ReleaseImage {
                     ENTRYPOINT ["%s", "/home/nacos/bin/%s"]
                     """
                             .formatted(containers.image(), java, ENTRY));
-            DockerCommand.docker("build", "--quiet", "--tag", name, folder.toString());
+            Commands.docker("build", "--quiet", "--tag", name, folder.toString());
             return new ImageServer(name);
         } finally {
             Workspace.remove(folder);

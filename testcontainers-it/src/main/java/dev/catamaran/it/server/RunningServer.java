@@ -17,10 +17,9 @@ interface RunningServer {
     /** Ends it at once. */
     void kill();
 
-    /**
-     * Sends a signal by its short name.
-     *
-     * @throws IOException if that failed
-     */
-    void signal(String name) throws IOException;
+    /** Halts it where it is. */
+    void pause() throws IOException;
+
+    /** Lets it go on. */
+    void resume() throws IOException;
 }

@@ -22,8 +22,7 @@ public sealed interface ServerKind permits NacosServer, CatamaranServer, ImageSe
     void prepare(Seat seat) throws IOException;
 
     /**
-     * The command that starts it, to be run in its home; of an image, what {@code docker run} is
-     * told.
+     * The command that starts it, to be run in its home; empty for an image.
      *
      * @throws ReleaseUnavailable if the server cannot be had on this machine
      * @throws IOException if something of ours is missing

@@ -1,7 +1,6 @@
 package dev.catamaran.it.server;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,7 +13,8 @@ public enum ServerMode {
     DOCKER;
 
     /**
-     * System property: {@code process}, {@code docker}, or {@code auto} for the latter if it can.
+     * System property: {@code process}, {@code docker}, or {@code auto} (the default) for the
+     * latter if it can.
      */
     public static final String PROPERTY = "catamaran.it.mode";
 
@@ -24,17 +24,14 @@ public enum ServerMode {
      * @throws IllegalArgumentException if that is no mode
      */
     public static ServerMode chosen() {
-        boolean isImage = ImageServer.given().isPresent();
-        String text = System.getProperty(PROPERTY, isImage ? "docker" : "process");
+        if (ImageServer.given().isPresent()) {
+            return DOCKER;
+        }
+        String text = System.getProperty(PROPERTY, "auto");
         if (text.equals("auto")) {
             return Containers.whyNot().isEmpty() ? DOCKER : PROCESS;
         }
         return valueOf(text.toUpperCase(Locale.ROOT));
-    }
-
-    /** As a report calls it. */
-    String title() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /** Why no server can be started in the chosen way on this machine; empty if it can. */
@@ -42,10 +39,16 @@ public enum ServerMode {
         return chosen() == DOCKER ? Containers.whyNot() : Optional.empty();
     }
 
-    RunningServer start(List<String> command, Seat seat, Path console) throws IOException {
-        return switch (this) {
-            case PROCESS -> ServerProcess.start(command, seat.home(), console);
-            case DOCKER -> Containers.here().start(command, seat, console);
-        };
+    /** Addresses of servers that each have a network stack of their own. */
+    List<String> isolatedAddresses(int count) {
+        try {
+            return this == DOCKER
+                    ? Containers.here().addresses(count)
+                    : Namespaces.HERE.addresses(count);
+        } catch (IOException e) {
+            String needs = this == DOCKER ? "Docker" : "Linux, root and iproute2";
+            throw FaultUnsupported.announce(
+                    "isolated servers", "it takes " + needs + ": " + e.getMessage());
+        }
     }
 }

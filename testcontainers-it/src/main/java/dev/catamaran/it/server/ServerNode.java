@@ -29,6 +29,7 @@ public final class ServerNode implements AutoCloseable {
             List.of("nacos.log", "protocol-raft.log", "alipay-jraft.log", "naming-raft.log");
 
     private final NacosApi api;
+    private final Faults faults = new Faults(this);
     private ServerKind kind;
     private Seat seat;
     private volatile @Nullable RunningServer process;
@@ -57,6 +58,16 @@ public final class ServerNode implements AutoCloseable {
         return seat.members();
     }
 
+    /** How it is had and run. */
+    public ServerSource source() {
+        return ServerSource.of(kind, seat.address());
+    }
+
+    /** What can go wrong with its network, disk and clock. */
+    public Faults faults() {
+        return faults;
+    }
+
     /** Its HTTP API. */
     public NacosApi api() {
         return api;
@@ -78,12 +89,11 @@ public final class ServerNode implements AutoCloseable {
             throw new IllegalStateException(this + " runs already");
         }
         Witness.part(kind.title());
-        Witness.way(ServerMode.chosen().title());
-        kind.prepare(seat);
-        process =
-                kind instanceof ImageServer
-                        ? Containers.here().startImage(kind.command(seat), seat, console())
-                        : ServerMode.chosen().start(kind.command(seat), seat, console());
+        ServerSource source = source();
+        Witness.way(source.title(kind));
+        // removes the container of one that has ended by itself
+        kill();
+        process = source.start(kind, seat, faults.beforeStart(), console());
     }
 
     /**
@@ -116,6 +126,9 @@ public final class ServerNode implements AutoCloseable {
         }
         if (!isAlive()) {
             throw new IOException(this + " ended while it was starting\n" + tail());
+        }
+        if (source().hasOfficialLayout()) {
+            ImageServer.switchHealthChecksOff(api);
         }
     }
 
@@ -150,12 +163,12 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /**
-     * Halts it where it is; its connections stay open ({@code SIGSTOP}).
+     * Halts it where it is; its connections stay open ({@code SIGSTOP}, {@code docker pause}).
      *
      * @throws IOException if that failed
      */
     public void pause() throws IOException {
-        running().signal("STOP");
+        running().pause();
     }
 
     /**
@@ -164,7 +177,7 @@ public final class ServerNode implements AutoCloseable {
      * @throws IOException if that failed
      */
     public void resume() throws IOException {
-        running().signal("CONT");
+        running().resume();
     }
 
     /**
@@ -204,6 +217,13 @@ public final class ServerNode implements AutoCloseable {
     public void list(List<String> members) throws IOException {
         seat = seat.listing(members);
         MemberList.write(seat);
+        if (isAlive()
+                && !seat.isStandalone()
+                && source().hasOfficialLayout()
+                && process instanceof ContainerServer container) {
+            // its conf folder is the image's own
+            container.copy(home().resolve("conf/cluster.conf"), ImageServer.HOME + "/conf/");
+        }
     }
 
     public boolean isAlive() {

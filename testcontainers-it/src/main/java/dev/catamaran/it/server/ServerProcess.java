@@ -1,10 +1,10 @@
 package dev.catamaran.it.server;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A running server. Its standard input stays open as long as this JVM lives; see the launcher. */
@@ -18,14 +18,16 @@ final class ServerProcess implements RunningServer {
         this.process = process;
     }
 
-    static ServerProcess start(List<String> command, Path home, Path console) throws IOException {
-        Files.createDirectories(console.getParent());
-        return new ServerProcess(
+    static ServerProcess start(
+            List<String> command, Map<String, String> environment, Path home, Path console)
+            throws IOException {
+        ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(home.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()))
-                        .start());
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
+        builder.environment().putAll(environment);
+        return new ServerProcess(builder.start());
     }
 
     @Override
@@ -51,20 +53,13 @@ final class ServerProcess implements RunningServer {
     }
 
     @Override
-    public void signal(String name) throws IOException {
-        // the shell's own kill: small images have no other
-        Process kill =
-                new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
-                        .inheritIO()
-                        .start();
-        try {
-            if (kill.waitFor() != 0) {
-                throw new IOException("cannot send " + name + " to " + process.pid());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while sending " + name, e);
-        }
+    public void pause() throws IOException {
+        ProcessFaults.signal("STOP", pid());
+    }
+
+    @Override
+    public void resume() throws IOException {
+        ProcessFaults.signal("CONT", pid());
     }
 
     /** Whether it ends within this time. */

@@ -8,6 +8,8 @@ image=$2
 needed() {
   find "$java" -type f \( -name '*.so' -o -name java \) -exec ldd {} + 2>/dev/null |
     awk '{ for (i = 1; i <= NF; i++) if ($i ~ /^\// && $i !~ /:$/) print $i }'
+  # hands back what another image has written into a home
+  echo /bin/chown
   # what native parts of servers are linked with
   for library in libstdc++.so.6 libgcc_s.so.1 libm.so.6 libpthread.so.0 libdl.so.2 librt.so.1; do
     /sbin/ldconfig -p | awk -v name="$library" '$1 == name { print $NF; exit }'

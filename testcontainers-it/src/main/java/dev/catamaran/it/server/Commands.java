@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The installed {@code docker}, or a command that uses it. */
-final class DockerCommand {
+/** Runs installed commands to their end. */
+final class Commands {
 
-    /** Making an image is the longest; it took 8 s. */
-    private static final long LIMIT_SECONDS = 120;
+    /** Pulling an image is the longest. */
+    private static final long LIMIT_SECONDS = 600;
 
-    private DockerCommand() {}
+    private Commands() {}
 
     /**
-     * Runs it.
+     * Runs {@code docker}.
      *
      * @return what it printed, without the white space round it
      * @throws IOException if it failed or took too long; the message has what it said
@@ -28,8 +28,24 @@ final class DockerCommand {
         return run(command);
     }
 
+    static String run(String... command) throws IOException {
+        return run(List.of(command));
+    }
+
+    /** The command that runs another in the network namespace of a process. */
+    static List<String> inNetworkOf(long pid, List<String> command) {
+        List<String> all = new ArrayList<>(List.of("nsenter", "--net", "--target=" + pid));
+        all.addAll(command);
+        return all;
+    }
+
+    /** Runs a command, whose words have blanks between, in the network namespace of a process. */
+    static void runInNetworkOf(long pid, String command) throws IOException {
+        run(inNetworkOf(pid, List.of(command.split(" ", -1))));
+    }
+
     static String run(List<String> command) throws IOException {
-        Path output = Files.createTempFile("docker", ".log");
+        Path output = Files.createTempFile("command", ".log");
         try {
             Process process =
                     new ProcessBuilder(command)
@@ -46,7 +62,7 @@ final class DockerCommand {
             return said;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while docker ran", e);
+            throw new IOException("interrupted while " + command.get(0) + " ran", e);
         } finally {
             Files.deleteIfExists(output);
         }
