@@ -18,8 +18,11 @@ import java.util.function.Supplier;
  */
 final class Convoy {
 
-    /** Loads on their way at once: while one is synced here, the other is at the followers. */
-    static final int LOADS_AT_ONCE = 2;
+    /**
+     * Loads on their way at once. JRaft syncs a load here while it is at the followers; a second
+     * one would halve what shares a sync, which costs 16 clients a tenth of their rate.
+     */
+    static final int LOADS_AT_ONCE = 1;
 
     /** Entries of one load: what a sync and a message cost is then little for each of them. */
     static final int MOST_TOGETHER = 512;

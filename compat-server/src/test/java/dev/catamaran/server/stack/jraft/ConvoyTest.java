@@ -18,10 +18,12 @@ class ConvoyTest {
     @Test
     void loneEntriesGoAtOnceAndTheRestTogetherWhenOneHasEnded() {
         add(6);
-        assertThat(sent).hasSize(Convoy.LOADS_AT_ONCE).isEqualTo(List.of(0, 1));
-        end(1);
+        assertThat(sent).hasSize(Convoy.LOADS_AT_ONCE).isEqualTo(List.of(0));
+
+        end(0);
         assertThat(sent).containsExactly(0, 1, 2, 3, 4, 5);
         add(1);
+        end(1);
         end(2);
         end(3);
         end(4);
