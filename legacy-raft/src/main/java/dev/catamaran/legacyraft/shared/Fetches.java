@@ -98,6 +98,7 @@ final class Fetches {
             }
             case GATHER -> takeFromVoter(work, asked, datums);
             case VERIFY -> AntiEntropy.answered(work, datums);
+            case SWITCHES -> SwitchRepair.answered(work, datums);
             case COMPARE -> Outvoted.answered(work, asked, datums);
             case RENEW -> {
                 if (work.leader.equals(Optional.of(asked.member()))) {

@@ -142,6 +142,9 @@ final class Lead {
 
     long lookedMs;
 
+    /** When the switches of real followers are read next. */
+    long switchesDueMs;
+
     /** Key of what was last written again after a delete. */
     String witness = "";
 
@@ -231,6 +234,7 @@ final class Lead {
         this.levelled = other.levelled;
         this.doubted = other.doubted;
         this.lookedMs = other.lookedMs;
+        this.switchesDueMs = other.switchesDueMs;
         this.witness = other.witness;
     }
 }

@@ -99,7 +99,7 @@ final class Publishing {
     }
 
     /** 1.x has one lock for all keys, held for up to 5 s. */
-    private static boolean mustWait(Work work, Lead lead, String key) {
+    static boolean mustWait(Work work, Lead lead, String key) {
         return work.has(Defence.KEY_BY_KEY)
                 ? lead.ops.values().stream().anyMatch(op -> op.key().equals(key))
                         || lead.queue.stream().anyMatch(queued -> queued.key().equals(key))

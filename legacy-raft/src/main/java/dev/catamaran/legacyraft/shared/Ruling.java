@@ -141,6 +141,7 @@ final class Ruling {
             return;
         }
         askAgain(work, lead);
+        SwitchRepair.onTick(work, lead);
         if (!lead.serving) {
             gatherOn(work, lead);
         } else if (work.heartbeatDueMs <= 0) {

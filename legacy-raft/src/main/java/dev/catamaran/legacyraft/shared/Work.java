@@ -35,7 +35,8 @@ final class Work {
         GATHER,
         VERIFY,
         COMPARE,
-        RENEW
+        RENEW,
+        SWITCHES
     }
 
     /** A fetch under way. */

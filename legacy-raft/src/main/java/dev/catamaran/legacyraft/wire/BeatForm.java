@@ -18,6 +18,12 @@ public final class BeatForm {
     /** How often a 1.x receiver decodes it. */
     private static final int ESCAPES = 2;
 
+    /**
+     * The timestamp of the switches, where real servers do not see it: they would fetch newer ones,
+     * and lose those that they have by that (spec: legacy-raft 9.1 D7).
+     */
+    private static final String HIDDEN = "catamaranTimestamp";
+
     private BeatForm() {}
 
     /** The body of {@code POST /beat}. */
@@ -28,6 +34,9 @@ public final class BeatForm {
         for (Beat.Item item : beat.items()) {
             ObjectNode node = items.addObject();
             node.put("key", LegacyKey.brief(item.key())).put("timestamp", item.timestamp());
+            if (item.key().equals(LegacyKey.SWITCH_KEY) && beat.peer().pledge().isPresent()) {
+                node.put("timestamp", 0).put(HIDDEN, item.timestamp());
+            }
             if (!item.position().equals(Position.NONE)) {
                 node.set(PeerForm.EXTENSION, PeerForm.position(item.position()));
             }
@@ -77,7 +86,8 @@ public final class BeatForm {
             items.add(
                     new Beat.Item(
                             key.get().text(),
-                            WireLimits.timestamp(node.path("timestamp").asLong(0)),
+                            WireLimits.timestamp(
+                                    node.path(node.has(HIDDEN) ? HIDDEN : "timestamp").asLong(0)),
                             PeerForm.readPosition(node.path(PeerForm.EXTENSION), where)));
         }
         return new Beat(PeerForm.read(inner.path("peer"), "beat.peer"), items);

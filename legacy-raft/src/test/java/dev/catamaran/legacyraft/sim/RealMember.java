@@ -3,6 +3,7 @@ package dev.catamaran.legacyraft.sim;
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.KeyMap;
 import dev.catamaran.registry.v1.LegacyKey;
+import dev.catamaran.registry.v1.SwitchesJson;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -244,15 +245,17 @@ public final class RealMember implements SimMember {
     }
 
     /**
-     * Fails unless this member holds exactly these values. One that was sent the switches by a beat
-     * holds a service in their place, until they are written again (D7).
+     * Fails unless this member holds exactly these values; the switches aside if a real server has
+     * made a service of them for all (D7).
      */
     void checkHolds(KeyMap<Datum> datums) {
         TreeMap<String, String> expected = new TreeMap<>();
         datums.forEach((key, datum) -> expected.put(key, datum.value()));
         TreeMap<String, String> actual = new TreeMap<>();
         keys().forEach(key -> actual.put(key, data.value(key).orElse("")));
-        actual.replace(LegacyKey.SWITCH_KEY, expected.get(LegacyKey.SWITCH_KEY));
+        datums.get(LegacyKey.SWITCH_KEY)
+                .filter(switches -> SwitchesJson.isService(switches.value()))
+                .ifPresent(lost -> actual.replace(lost.key(), lost.value()));
         if (!actual.equals(expected)) {
             throw new AssertionError(
                     name + " (real) ends with " + actual + ", ours with " + expected);

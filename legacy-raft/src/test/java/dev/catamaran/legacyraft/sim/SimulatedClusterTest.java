@@ -75,6 +75,8 @@ class SimulatedClusterTest {
     /** Seeds that broke a rule once. Each stays, with what it showed. */
     @Test
     void whatWasFoundOnceStaysMended() throws IOException {
+        // a beat made the real follower fetch switches, and lose those that it had acknowledged
+        play(amongReal(1_312, Plan.Core.SHARED).withLists());
         // a deposed real leader works off its queue, and its term runs away from ours
         play(new Plan(2_608, 3, 1, DISTURBANCES, Plan.Core.SHARED));
         // a member said that it had come as far as a change whose datum it had not taken

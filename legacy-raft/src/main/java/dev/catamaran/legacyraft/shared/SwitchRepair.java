@@ -1,0 +1,68 @@
+package dev.catamaran.legacyraft.shared;
+
+import dev.catamaran.legacyraft.core.Datum;
+import dev.catamaran.legacyraft.core.Event;
+import dev.catamaran.registry.v1.LegacyKey;
+import dev.catamaran.registry.v1.SwitchesJson;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Brings the switches to real followers that missed them. One that fetches them stores a service in
+ * their place (spec: legacy-raft 9.1 D7), so beats of ours give it no reason to; the leader reads
+ * its copy once in each beat interval instead, and commits them again.
+ */
+final class SwitchRepair {
+
+    /** The number of a change that nobody waits for. */
+    private static final long NOBODY = -1;
+
+    private SwitchRepair() {}
+
+    static void onTick(Work work, Lead lead) {
+        if (!lead.serving || work.nowMs < lead.switchesDueMs) {
+            return;
+        }
+        lead.switchesDueMs = work.nowMs + work.core().beatIntervalMs();
+        if (own(work).isEmpty()) {
+            return;
+        }
+        work.asked.values().removeIf(one -> one.purpose() == Work.Purpose.SWITCHES);
+        Ruling.realFollowers(work, lead, Copies.lively(work)).stream()
+                .sorted()
+                .forEach(
+                        member ->
+                                work.fetch(
+                                        member,
+                                        List.of(LegacyKey.SWITCH_KEY),
+                                        Work.Purpose.SWITCHES));
+    }
+
+    static void answered(Work work, List<Datum> theirs) {
+        Lead lead = work.lead;
+        Optional<Datum> own = own(work);
+        // behind a change that is under way it would undo that one
+        if (lead == null
+                || own.isEmpty()
+                || Publishing.mustWait(work, lead, LegacyKey.SWITCH_KEY)) {
+            return;
+        }
+        boolean has =
+                theirs.stream()
+                        .anyMatch(
+                                copy -> copy.timestamp() >= own.get().timestamp() && isWhole(copy));
+        if (!has) {
+            Publishing.onWanted(
+                    work,
+                    new Event.ChangeWanted(NOBODY, LegacyKey.SWITCH_KEY, own.map(Datum::value)));
+        }
+    }
+
+    private static Optional<Datum> own(Work work) {
+        return work.held.datums().get(LegacyKey.SWITCH_KEY).filter(SwitchRepair::isWhole);
+    }
+
+    private static boolean isWhole(Datum switches) {
+        return !SwitchesJson.isService(switches.value());
+    }
+}
