@@ -83,10 +83,18 @@ class DoctorIT {
     }
 
     @Test
-    void theDoctorNamesVotersOfThePastAndTheReadinessThatWaitsForThem() throws Exception {
-        try (ServerCluster after = moved(RealServers.nacos("2.0.4"))) {
+    void theDoctorNamesVotersOfThePastAndAReadinessThatIsStuck() throws Exception {
+        try (ServerCluster after = moved(RealServers.nacos("2.2.3"))) {
             after.start();
-            awaitNamed(after.node(0), "outage  address-changed", "server-not-ready");
+            ServerNode server = after.node(0);
+            awaitNamed(server, "outage  address-changed");
+
+            // as an operator takes a server out of service, and forgets it
+            Map<String, String> down =
+                    Map.of("entry", "overriddenServerStatus", "value", "DOWN", "debug", "true");
+            assertThat(server.api().send("PUT", "/v1/ns/operator/switches", down).text())
+                    .isEqualTo("ok");
+            awaitNamed(server, "server-not-ready", "DOWN");
         }
     }
 
@@ -135,7 +143,7 @@ class DoctorIT {
     }
 
     private static void awaitNamed(ServerNode server, String... words) {
-        await().atMost(Duration.ofMinutes(2))
+        await().atMost(UP)
                 .pollInterval(Duration.ofSeconds(10))
                 .untilAsserted(
                         () -> assertThat(examined(server)).containsIgnoringWhitespaces(words));
