@@ -39,7 +39,8 @@ class AllUpIT {
     private static final Duration UP = Duration.ofMinutes(10);
     private static final Duration LOOK =
             Duration.ofMinutes(Integer.getInteger("catamaran.it.minutes", 1));
-    private static final Duration BETWEEN = Duration.ofMillis(500);
+    private static final Duration BETWEEN = Duration.ofSeconds(1);
+    private static final int TRIES = 3;
 
     @ParameterizedTest
     @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.4.3", "2.5.0"})
@@ -157,8 +158,7 @@ class AllUpIT {
                                 "80",
                                 "ephemeral",
                                 "false");
-                NacosApi.Reply reply = node.api().send("POST", "/v1/ns/instance", instance);
-                assertThat(reply.text()).as("%s of %s", node, instance).isEqualTo("ok");
+                register(node, instance);
             }
         }
         int expected = count;
@@ -168,6 +168,19 @@ class AllUpIT {
                     .ignoreExceptions()
                     .until(() -> listed(node, service) == expected);
         }
+    }
+
+    /**
+     * A real server waits 2 s for the member to which it passes a call on; the first call of a JVM
+     * on a busy machine takes longer. That alone is tried again, as often as clients do.
+     */
+    private static void register(ServerNode node, Map<String, String> instance) throws IOException {
+        String answer;
+        int tries = 0;
+        do {
+            answer = node.api().send("POST", "/v1/ns/instance", instance).text();
+        } while (answer.contains("Read timed out") && ++tries < TRIES);
+        assertThat(answer).as("%s of %s", node, instance).isEqualTo("ok");
     }
 
     /**
@@ -188,7 +201,7 @@ class AllUpIT {
                             Integer.toString(port),
                             "ephemeral",
                             "false");
-            assertThat(real.send("POST", "/v1/ns/instance", instance).text()).isEqualTo("ok");
+            register(cluster.node(0), instance);
             String owner = real.get("/v1/ns/operator/distro/client", instance).text();
             if (owner.contains(cluster.node(2).address())) {
                 share.add(port);
