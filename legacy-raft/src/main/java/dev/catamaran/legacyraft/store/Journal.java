@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +57,7 @@ final class Journal implements AutoCloseable {
     /**
      * What it holds.
      *
-     * @param written changes whose files were written since the machine started
+     * @param written the last change of each key whose file was written since the machine started
      * @param open later ones, whose files may lack
      * @param at when it was last written
      */
@@ -74,12 +76,12 @@ final class Journal implements AutoCloseable {
             return Changes.NONE;
         }
         String mark = mark();
-        List<Change> written = new ArrayList<>();
+        Map<String, Change> written = new LinkedHashMap<>();
         List<Change> changes = new ArrayList<>();
         String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         for (String line : text.lines().toList()) {
             if (!mark.isEmpty() && line.equals(mark)) {
-                written.addAll(changes);
+                changes.forEach(change -> written.put(change.key(), change));
                 changes.clear();
                 continue;
             }
@@ -98,7 +100,7 @@ final class Journal implements AutoCloseable {
                 break;
             }
         }
-        return new Changes(written, changes, Files.getLastModifiedTime(file));
+        return new Changes(List.copyOf(written.values()), changes, Files.getLastModifiedTime(file));
     }
 
     /** The files of all changes so far were written. */

@@ -223,7 +223,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
 
     @Override
     public Optional<String> broken() {
-        return loop.state().isEmpty() ? Optional.of(loop.whyStopped()) : Optional.empty();
+        return loop.broken();
     }
 
     /** Ends the legacy stack of a finalized cluster: stops the raft and archives its files. */

@@ -4,15 +4,12 @@ import dev.catamaran.legacyraft.core.Effect;
 import dev.catamaran.legacyraft.core.Event;
 import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.legacyraft.core.Outcome;
-import dev.catamaran.legacyraft.core.Position;
 import dev.catamaran.legacyraft.store.LegacyStore;
 import dev.catamaran.legacyraft.wire.PeerForm;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -57,15 +54,13 @@ final class RaftLoop {
         void performed(MemberState state);
     }
 
-    private record PositionWaiter(long packed, CompletableFuture<Void> reached) {}
-
     private volatile LegacySettings settings;
     private volatile Optional<String> heldBack = Optional.empty();
     private final LegacyStore store;
     private final Outside outside;
     private final ScheduledExecutorService thread;
     private final OpenCalls calls = new OpenCalls();
-    private final List<PositionWaiter> waiters = new ArrayList<>();
+    private final PositionWaiters waiters = new PositionWaiters();
     private final EffectQueue effects;
     private final Deque<Runnable> last = new ArrayDeque<>();
     private boolean lastScheduled;
@@ -75,6 +70,7 @@ final class RaftLoop {
 
     private Optional<MemberState> current = Optional.empty();
     private volatile String stopped = "it was not started";
+    private volatile boolean beginsAnew;
     private boolean carryOutScheduled;
     private long epoch;
     private long lastTickNanos;
@@ -119,10 +115,23 @@ final class RaftLoop {
                     boolean begins = !next.equals(settings) && current.isPresent();
                     settings = next;
                     if (begins) {
-                        abandon("the rules or the members of the legacy raft changed");
-                        reopen();
+                        beginAnew();
                     }
                 });
+    }
+
+    private void beginAnew() {
+        beginsAnew = true;
+        abandon("the rules or the members of the legacy raft changed");
+        // leaves no journal that would have to be read
+        closeStore();
+        reopen();
+        beginsAnew = false;
+    }
+
+    /** Why it does not run, unless it is only beginning anew by other settings. */
+    Optional<String> broken() {
+        return state.isEmpty() && !beginsAnew ? Optional.of(stopped) : Optional.empty();
     }
 
     /** The last published state; empty before the start, after the end, and while broken. */
@@ -221,13 +230,9 @@ final class RaftLoop {
 
     /** Completes when the copy has come as far. */
     void await(long packed, CompletableFuture<Void> reached) {
-        waiters.add(new PositionWaiter(packed, reached));
-        reached.whenComplete((done, failure) -> run(() -> waiters.removeIf(this::isOver)));
-        wakeWaiters();
-    }
-
-    private boolean isOver(PositionWaiter waiter) {
-        return waiter.reached().isDone();
+        waiters.add(packed, reached);
+        reached.whenComplete((done, failure) -> run(waiters::forgetEnded));
+        state.ifPresent(waiters::wake);
     }
 
     /** Stops stepping; the thread still runs tasks. */
@@ -244,11 +249,17 @@ final class RaftLoop {
                 LOG.warn("legacy-loop-still-runs after={}ms", CLOSE_MS);
                 return;
             }
+            closeStore();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void closeStore() {
+        try {
             store.close();
         } catch (IOException e) {
             LOG.warn("legacy-store-not-closed because={}", e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -342,7 +353,7 @@ final class RaftLoop {
         state = current;
         effects.perform(this::perform);
         state.ifPresent(outside::performed);
-        wakeWaiters();
+        state.ifPresent(waiters::wake);
     }
 
     private void reopenLater() {
@@ -356,6 +367,7 @@ final class RaftLoop {
             open();
             LOG.info("legacy-store-reopened");
         } catch (IOException | RuntimeException e) {
+            stopped = "its store cannot be opened: " + e.getMessage();
             LOG.warn("legacy-store-still-fails because={}", e.toString());
             reopenLater();
         }
@@ -382,19 +394,6 @@ final class RaftLoop {
             LOG.info("legacy-raft {} epoch={}", noted.what(), epoch);
         } else {
             outside.perform(effect);
-        }
-    }
-
-    private void wakeWaiters() {
-        if (waiters.isEmpty() || state.isEmpty()) {
-            return;
-        }
-        Position at = state.get().reached();
-        for (PositionWaiter waiter : List.copyOf(waiters)) {
-            if (at.packed() >= waiter.packed()) {
-                waiters.remove(waiter);
-                waiter.reached().complete(null);
-            }
         }
     }
 }

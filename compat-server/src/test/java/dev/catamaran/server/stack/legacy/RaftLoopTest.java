@@ -1,0 +1,95 @@
+package dev.catamaran.server.stack.legacy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.legacyraft.core.Effect;
+import dev.catamaran.legacyraft.core.Held;
+import dev.catamaran.legacyraft.core.MemberState;
+import dev.catamaran.legacyraft.store.LegacyStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A broken member gives up every lead: at a change of the list all would, round and round. */
+class RaftLoopTest {
+
+    private static final String SELF = "10.0.0.1:8848";
+
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final RaftLoop loop = new RaftLoop(with("10.0.0.2:8848"), new Store(), new Nobody());
+    private volatile boolean diskFails;
+
+    @AfterEach
+    void close() {
+        loop.close();
+    }
+
+    @Test
+    void aChangeOfMembersIsNoFailureAndLeavesNoJournalToReplay() throws IOException {
+        loop.start(0);
+        calls.clear();
+
+        changeMembers();
+
+        assertThat(calls).containsExactly("close", "load, broken: false");
+    }
+
+    @Test
+    void aStoreThatDoesNotOpenAgainIsOne() throws IOException {
+        loop.start(0);
+        diskFails = true;
+
+        changeMembers();
+
+        assertThat(loop.broken().orElseThrow()).contains("disk gone");
+    }
+
+    private void changeMembers() {
+        loop.playBy(with("10.0.0.3:8848"), Optional.empty());
+        CompletableFuture.runAsync(() -> {}, loop::run).join();
+    }
+
+    private static LegacySettings with(String other) {
+        return new LegacySettings(
+                SELF,
+                List.of(SELF, other),
+                Duration.ofHours(1),
+                Duration.ofSeconds(5),
+                LegacySettings.Rules.OWN);
+    }
+
+    private final class Store implements LegacyStore {
+        @Override
+        public Held load() throws IOException {
+            if (diskFails) {
+                throw new IOException("disk gone");
+            }
+            calls.add("load, broken: " + loop.broken().isPresent());
+            return Held.EMPTY;
+        }
+
+        @Override
+        public void apply(Effect.Save save) {}
+
+        @Override
+        public void close() {
+            calls.add("close");
+        }
+    }
+
+    private static final class Nobody implements RaftLoop.Outside {
+        @Override
+        public void perform(Effect effect) {}
+
+        @Override
+        public void opened(MemberState state) {}
+
+        @Override
+        public void performed(MemberState state) {}
+    }
+}
