@@ -6,9 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,6 +42,9 @@ final class RealData {
     private final Deque<Wish> waiting = new ArrayDeque<>();
     private @Nullable Wish locked;
 
+    /** Lists whose services its clients made: it has those in memory, stored or not (8). */
+    private final Set<String> madeHere = new HashSet<>();
+
     /** A switch: beats carry no keys, and nothing is done with those that others list. */
     private boolean sendBeatOnly;
 
@@ -48,14 +53,10 @@ final class RealData {
         this.disk = disk;
         this.memory = new TreeMap<>(disk);
         Stored switches = disk.get(SWITCHES);
-        this.sendBeatOnly = switches != null && isBeatOnly(switches.value());
+        this.sendBeatOnly = switches != null && RealSwitches.isBeatOnly(switches.value());
     }
 
     /** What a file does not say is as it always was. */
-    private static boolean isBeatOnly(String switches) {
-        return RealPeer.MAPPER.readTree(switches).path("sendBeatOnly").asBoolean(false);
-    }
-
     SortedSet<String> keys() {
         return new TreeSet<>(memory.keySet());
     }
@@ -85,8 +86,14 @@ final class RealData {
         ObjectNode names = RealPeer.MAPPER.createObjectNode();
         ArrayNode all = names.putObject("services").putArray("public");
         memory.keySet().stream()
-                .filter(key -> key.startsWith(META) && !key.equals(SWITCHES))
-                .forEach(key -> all.add(key.substring(key.indexOf("@@") + 2)));
+                .filter(
+                        key ->
+                                key.startsWith(META)
+                                        ? !key.equals(SWITCHES)
+                                        : madeHere.contains(key))
+                .map(key -> key.substring(key.indexOf("@@") + 2))
+                .distinct()
+                .forEach(all::add);
         return names.put("count", 1).toString();
     }
 
@@ -133,6 +140,9 @@ final class RealData {
 
     /** A change at the leader, or on its way there (4.1, 4.3). */
     void want(String key, Optional<String> value, Consumer<Response> answer) {
+        if (value.isPresent() && !memory.containsKey(key)) {
+            LegacyKey.instancesBeside(key).ifPresent(madeHere::add);
+        }
         if (!self.isLeader(self.name())) {
             forward(key, value, answer);
             return;
@@ -268,7 +278,7 @@ final class RealData {
             String value = datum.path("value").toString();
             store(key, value, datum.path("timestamp").asLong(0));
             if (key.equals(SWITCHES)) {
-                sendBeatOnly = isBeatOnly(value);
+                sendBeatOnly = RealSwitches.isBeatOnly(value);
             }
             moveTerm(source);
         } else {
@@ -371,19 +381,10 @@ final class RealData {
                 continue;
             }
             String value = datum.path("value").toString();
-            store(key, key.equals(SWITCHES) ? asService(value) : value, timestamp);
+            store(key, key.equals(SWITCHES) ? RealSwitches.asService(value) : value, timestamp);
             self.election.resetLeaderDue();
             moveTerm(from);
         }
-    }
-
-    /** Switches that are fetched are read as a service, which has none of them (D7). */
-    private static String asService(String switches) {
-        return RealPeer.MAPPER
-                .createObjectNode()
-                .put("name", RealPeer.MAPPER.readTree(switches).path("name").asString(""))
-                .put("enabled", true)
-                .toString();
     }
 
     private static byte[] bytes(JsonNode body) {

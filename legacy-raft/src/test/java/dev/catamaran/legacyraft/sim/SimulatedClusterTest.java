@@ -63,6 +63,10 @@ class SimulatedClusterTest {
     @Test
     void servicesGoWithTheirInstances() throws IOException {
         playAll(200, seed -> new Plan(seed, 3, 0, DISTURBANCES, Plan.Core.SHARED).withLists());
+    }
+
+    @Test
+    void amongRealMembersServicesGoWithTheirInstancesToo() throws IOException {
         playAll(200, seed -> amongReal(seed, Plan.Core.SHARED).withLists());
     }
 
