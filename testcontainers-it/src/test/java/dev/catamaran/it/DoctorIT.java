@@ -40,7 +40,8 @@ class DoctorIT {
     @TempDir Path folder;
 
     @Test
-    void theDoctorSpeaksToAllPortsOfARealServerAndNamesAHopThatIsClosed() throws Exception {
+    void theDoctorSpeaksToAllPortsOfARealServerAndNamesAClosedHopAndAStuckReadiness()
+            throws Exception {
         try (ServerCluster one = RealServers.nacos("2.0.4").standalone()) {
             ServerNode server = one.node(0);
             server.start();
@@ -60,7 +61,13 @@ class DoctorIT {
                                             "--to",
                                             "1.4.2"))
                     .contains("planned-hop-");
-            assertThat(server.api().get("/v1/ns/operator/metrics", Map.of()).isOk()).isTrue();
+
+            // as an operator takes a server out of service, and forgets it
+            Map<String, String> down =
+                    Map.of("entry", "overriddenServerStatus", "value", "DOWN", "debug", "true");
+            assertThat(server.api().send("PUT", "/v1/ns/operator/switches", down).text())
+                    .isEqualTo("ok");
+            awaitNamed(server, "server-not-ready", "DOWN");
         }
     }
 
@@ -83,18 +90,11 @@ class DoctorIT {
     }
 
     @Test
-    void theDoctorNamesVotersOfThePastAndAReadinessThatIsStuck() throws Exception {
+    void theDoctorNamesVotersOfThePast() throws Exception {
         try (ServerCluster after = moved(RealServers.nacos("2.2.3"))) {
             after.start();
             ServerNode server = after.node(0);
             awaitNamed(server, "outage  address-changed");
-
-            // as an operator takes a server out of service, and forgets it
-            Map<String, String> down =
-                    Map.of("entry", "overriddenServerStatus", "value", "DOWN", "debug", "true");
-            assertThat(server.api().send("PUT", "/v1/ns/operator/switches", down).text())
-                    .isEqualTo("ok");
-            awaitNamed(server, "server-not-ready", "DOWN");
         }
     }
 
