@@ -130,6 +130,10 @@ public final class VitalsReader implements AutoCloseable {
                 return Optional.of(line(ready.text()));
             }
             Answer metrics = http.get(base, "/nacos/v1/ns/operator/metrics");
+            if (metrics.status() == 503) {
+                // a server that is not UP refuses every call of its naming API, this one too
+                return Optional.of(line(metrics.text()));
+            }
             String status = metrics.ok() ? json(metrics.text()).path("status").asString("UP") : "";
             return status.isEmpty() || status.equals("UP")
                     ? Optional.empty()

@@ -257,6 +257,18 @@ class ExamineTest {
     }
 
     @Test
+    void aServerThatRefusesToTellItsStatusIsNotReady() throws Exception {
+        try (FakeServer server = server("2.0.4")) {
+            server.with(
+                    "/nacos/v1/ns/operator/metrics",
+                    "503 server is DOWNnow, please try again later!");
+
+            assertThat(finding(server, "server-not-ready").path("what").asString(""))
+                    .contains("server is DOWN");
+        }
+    }
+
+    @Test
     void seesWhoGetsInWithoutALogin() throws Exception {
         try (FakeServer server = server("2.0.3").shut("serverIdentity: security")) {
             assertThat(examined(server)).containsExactly("default-identity", "behind-a-login");

@@ -169,8 +169,8 @@ public final class FakeServer implements AutoCloseable {
             response.setCode(403);
         } else if (text == null) {
             response.setCode(404);
-        } else if (text.startsWith("500 ")) {
-            response.setCode(500);
+        } else if (text.matches("(?s)50[03] .*")) {
+            response.setCode(Integer.parseInt(text.substring(0, 3)));
             response.setEntity(new StringEntity(text.substring(4)));
         } else {
             response.setCode(200);
