@@ -35,10 +35,11 @@ class JRaftFiguresIT {
     /** Enough for both compilers to see at once what is worth their while. */
     private static final int WARMING = 64;
 
-    /** Ours get three times as fast in the second minute, and two such rounds may look alike. */
-    private static final int LEAST_ROUNDS = 12;
+    /** On two cores the compilers of three servers are at work for minutes. */
+    private static final Duration WARM_UP = Duration.ofMinutes(3);
 
-    private static final int MOST_ROUNDS = 18;
+    /** The same few again and again, so that the faster cluster is not measured with more. */
+    private static final int WARMED_WITH = 20_000;
 
     private static final Duration CHANGE = Duration.ofSeconds(3);
     private static final Duration MEASURED = Duration.ofSeconds(10);
@@ -79,7 +80,7 @@ class JRaftFiguresIT {
     private static List<WriteRate.Result> writes(ServerCluster cluster, WriteRate rate)
             throws Exception {
         List<RaftSeat> seats = seats(cluster);
-        warmUp(seats, rate);
+        rate.warmUp(seats, WARMING, WARMED_WITH, WARM_UP);
         List<WriteRate.Result> rates = new ArrayList<>();
         for (int writers : WRITERS) {
             // two of three members do not lead, and one client asks one member
@@ -89,18 +90,6 @@ class JRaftFiguresIT {
             rates.add(result);
         }
         return rates;
-    }
-
-    /** Until it gets no faster: on a busy machine the compilers are at work for minutes. */
-    private static void warmUp(List<RaftSeat> seats, WriteRate rate) throws Exception {
-        double best = 0;
-        for (int round = 1; round <= MOST_ROUNDS; round++) {
-            double now = rate.measure(seats, WARMING, Duration.ZERO, MEASURED).perSecond();
-            if (round >= LEAST_ROUNDS && now < best * 1.05) {
-                return;
-            }
-            best = Math.max(best, now);
-        }
     }
 
     private static RaftSeat follower(ServerCluster cluster) throws IOException {

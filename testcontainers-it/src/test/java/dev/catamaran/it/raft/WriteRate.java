@@ -26,6 +26,7 @@ final class WriteRate {
     private final AtomicInteger made = new AtomicInteger();
     private final String name;
     private final int services;
+    private final int instances;
 
     /** Registrations in fifty services. */
     WriteRate() {
@@ -34,6 +35,12 @@ final class WriteRate {
 
     /** Registrations in so many services of this name, one after the other. */
     WriteRate(String name, int services) {
+        this(name, services, Integer.MAX_VALUE);
+    }
+
+    /** The same of so many instances, which are then registered again with another weight. */
+    private WriteRate(String name, int services, int instances) {
+        this.instances = instances;
         this.name = name;
         this.services = services;
     }
@@ -100,11 +107,27 @@ final class WriteRate {
                 failed.get());
     }
 
-    /** Registers an instance that was not there before. */
+    /** Registers its first instances again and again, and goes on behind them afterwards. */
+    void warmUp(List<RaftSeat> seats, int clients, int first, Duration time)
+            throws InterruptedException {
+        new WriteRate(name, services, first).measure(seats, clients, Duration.ZERO, time);
+        made.set(first);
+    }
+
+    /** Registers the next instance. */
     boolean register(LoadConnection connection) {
-        int n = made.getAndIncrement();
+        int number = made.getAndIncrement();
+        int n = number % instances;
+        int weight = 1 + number / instances;
         String ip = "10." + n / 62_500 + "." + n / 250 % 250 + "." + (1 + n % 250);
-        return connection.post(REGISTER + "&serviceName=" + service(n % services) + "&ip=" + ip);
+        return connection.post(
+                REGISTER
+                        + "&serviceName="
+                        + service(n % services)
+                        + "&ip="
+                        + ip
+                        + "&weight="
+                        + weight);
     }
 
     /** Names of the services in which it registers. */
