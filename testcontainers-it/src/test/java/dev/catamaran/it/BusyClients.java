@@ -1,21 +1,14 @@
 package dev.catamaran.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.ServerNode;
-import java.io.IOException;
+import dev.catamaran.it.writers.ServiceHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A client at each of some members, which registers instances of its own and removes every second
@@ -23,15 +16,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class BusyClients implements AutoCloseable {
 
-    private static final String SERVICE = "busy";
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final long PAUSE_MS = 30;
 
     /** Changes that must get through before a cluster counts as working. */
-    private static final int SOME = 20;
+    private static final int SOME = 30;
 
-    private final Set<String> there = ConcurrentHashMap.newKeySet();
-    private final Set<String> gone = ConcurrentHashMap.newKeySet();
+    private final ServiceHistory history = new ServiceHistory("", "busy");
     private final CountDownLatch end = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
 
@@ -40,25 +31,21 @@ final class BusyClients implements AutoCloseable {
     static BusyClients of(List<ServerNode> members) {
         BusyClients clients = new BusyClients();
         for (int i = 0; i < members.size(); i++) {
-            NacosApi api = new NacosApi(members.get(i).address());
+            ServerNode member = members.get(i);
             int network = i;
-            clients.threads.add(new Thread(() -> clients.work(api, network), "busy-client-" + i));
+            clients.threads.add(
+                    new Thread(() -> clients.work(member, network), "busy-client-" + i));
         }
         clients.threads.forEach(Thread::start);
         return clients;
     }
 
-    private void work(NacosApi api, int network) {
-        try (api) {
+    private void work(ServerNode member, int network) {
+        try {
             for (int n = 0; !end.await(PAUSE_MS, TimeUnit.MILLISECONDS); n++) {
                 String ip = "10.%d.%d.%d".formatted(network, n / 250, 1 + n % 250);
-                if (!isDone(api, "POST", ip)) {
-                    continue;
-                }
-                if (n % 2 == 0) {
-                    there.add(ip);
-                } else if (isDone(api, "DELETE", ip)) {
-                    gone.add(ip);
+                if (history.register(member, ip) && n % 2 == 1) {
+                    history.remove(member, ip);
                 }
             }
         } catch (InterruptedException e) {
@@ -66,22 +53,10 @@ final class BusyClients implements AutoCloseable {
         }
     }
 
-    /** Real servers answer 200 to some failures; only the body tells. */
-    private static boolean isDone(NacosApi api, String method, String ip) {
-        Map<String, String> instance =
-                Map.of("serviceName", SERVICE, "ip", ip, "port", "80", "ephemeral", "false");
-        try {
-            NacosApi.Reply reply = api.send(method, "/v1/ns/instance", instance);
-            return reply.isOk() && reply.text().equals("ok");
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     /** Waits until more was acknowledged. */
     void awaitMore(String when) {
-        int wanted = there.size() + gone.size() + SOME;
-        await("writes " + when).atMost(SOON).until(() -> there.size() + gone.size() >= wanted);
+        int wanted = history.acknowledged() + SOME;
+        await("writes " + when).atMost(SOON).until(() -> history.acknowledged() >= wanted);
     }
 
     /** Ends the clients, each after what it is doing. */
@@ -90,30 +65,15 @@ final class BusyClients implements AutoCloseable {
         for (Thread thread : threads) {
             thread.join();
         }
-        System.err.printf(
-                "%d instances acknowledged, %d removals acknowledged%n", there.size(), gone.size());
+        System.err.printf("%d changes acknowledged%n", history.acknowledged());
     }
 
-    /** That a member shows all that was acknowledged. */
-    void assertServedBy(ServerNode node) {
-        await(node + " shows it all")
+    /** That all members show what was acknowledged, and one digest of it. */
+    void assertServedBy(List<ServerNode> nodes) {
+        await(nodes + " show it all")
                 .atMost(SOON)
                 .ignoreExceptions()
-                .untilAsserted(
-                        () ->
-                                assertThat(served(node))
-                                        .containsAll(there)
-                                        .doesNotContainAnyElementsOf(gone));
-    }
-
-    private static List<String> served(ServerNode node) throws IOException {
-        NacosApi.Reply reply =
-                node.api().get("/v1/ns/instance/list", Map.of("serviceName", SERVICE));
-        List<String> ips = new ArrayList<>();
-        for (JsonNode host : JsonMapper.shared().readTree(reply.text()).path("hosts")) {
-            ips.add(host.path("ip").asString(""));
-        }
-        return ips;
+                .untilAsserted(() -> history.assertWhole(nodes));
     }
 
     /** Has the clients end soon; {@link #stop} waits for it. */

@@ -67,9 +67,8 @@ class FaultsBesideRealIT {
                     clients.awaitMore("after " + harm.name());
                 }
                 clients.stop();
-                for (ServerNode node : cluster.nodes()) {
-                    clients.assertServedBy(node);
-                }
+
+                clients.assertServedBy(cluster.nodes());
             }
         }
     }

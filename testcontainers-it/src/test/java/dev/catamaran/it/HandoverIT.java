@@ -15,6 +15,7 @@ import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
+import dev.catamaran.it.writers.Digests;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.tool.members.MemberApi;
@@ -54,6 +55,8 @@ class HandoverIT {
     private static final List<String> FIELDS =
             List.of("ip", "port", "clusterName", "instanceId", "weight", "enabled", "ephemeral");
 
+    private final Registrations client = new Registrations();
+
     private enum Home {
         KEPT,
         EMPTY
@@ -89,6 +92,7 @@ class HandoverIT {
             cluster.awaitUp();
             LiveClusters.awaitSteady(cluster);
             GoldenLoad.into(cluster.node(0).api());
+            client.changeAndJudge(cluster.nodes());
             ServerNode seat = cluster.node(1);
             assertThat(seat.stop()).as("%s ends by itself", seat).isTrue();
             seat.become(
@@ -100,10 +104,11 @@ class HandoverIT {
             LiveClusters.assertSaysAfterStart(seat, GoldenLoad.expected());
             RegistryDump more = GoldenLoad.oneMore(seat.api(), GoldenLoad.expected());
             LiveClusters.assertAllSayAfterStart(cluster, more);
+            client.changeAndJudge(cluster.nodes());
         }
     }
 
-    private static void handOver(String version, List<Home> homes, int instances) throws Exception {
+    private void handOver(String version, List<Home> homes, int instances) throws Exception {
         NacosServer real = RealServers.nacos(version).withExternalDatabase();
         CatamaranServer ours = new CatamaranServer(Distribution.here().server(), List.of());
         try (ServerCluster cluster = ClusterPlan.of(ours, 3).prepare()) {
@@ -111,6 +116,8 @@ class HandoverIT {
             GoldenLoad.into(cluster.node(0).api());
             List<String> many = register(cluster.node(1).api(), instances);
             RegistryDump expected = GoldenLoad.expected();
+            client.changeAndJudge(cluster.nodes());
+            Digests.assertEqual(cluster.addresses());
             for (ServerNode node : cluster.nodes()) {
                 assertThat(node.stop()).as("%s ends by itself", node).isTrue();
                 if (homes.get(cluster.nodes().indexOf(node)) == Home.EMPTY) {
@@ -122,6 +129,7 @@ class HandoverIT {
                 LiveClusters.assertSaysAfterStart(node, expected);
                 assertHasSwitches(node);
                 expected = GoldenLoad.oneMore(node.api(), expected);
+                client.changeAndJudge(cluster.nodes());
             }
             for (ServerNode node : cluster.nodes()) {
                 LiveClusters.assertSaysAfterStart(node, expected);

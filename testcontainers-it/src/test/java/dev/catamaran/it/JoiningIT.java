@@ -41,6 +41,8 @@ class JoiningIT {
     /** The groups that {@link GoldenLoad#oneMore} writes. */
     private static final List<String> WRITTEN = RaftGroups.NAMES.subList(0, 3);
 
+    private final Registrations client = new Registrations();
+
     @ParameterizedTest
     @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.3.2", "2.4.3", "2.5.0"})
     void oneOfOursJoinsTwoRealServers(String version) throws Exception {
@@ -53,7 +55,7 @@ class JoiningIT {
         join(version, 2);
     }
 
-    private static void join(String version, int joining) throws Exception {
+    private void join(String version, int joining) throws Exception {
         NacosServer real = RealServers.nacos(version).withExternalDatabase();
         List<String> all = Addresses.free(3);
         int first = all.size() - joining;
@@ -69,6 +71,7 @@ class JoiningIT {
             List<ServerNode> there = cluster.nodes().subList(0, first);
             begin(there, version);
             GoldenLoad.into(there.get(0).api());
+            client.changeAndJudge(there);
             RegistryDump expected = cutLogs(there, GoldenLoad.expected());
 
             for (ServerNode joiner : cluster.nodes().subList(first, 3)) {
@@ -130,8 +133,7 @@ class JoiningIT {
     }
 
     /** Ours takes over all groups, serves writes through real servers, and heals an empty one. */
-    private static RegistryDump oursLeads(ServerCluster cluster, RegistryDump before)
-            throws Exception {
+    private RegistryDump oursLeads(ServerCluster cluster, RegistryDump before) throws Exception {
         ServerNode real = cluster.node(0);
         ServerNode ours = cluster.node(2);
         leadAll(ours, new RaftGroups(real));
@@ -173,13 +175,13 @@ class JoiningIT {
         }
     }
 
-    private static RegistryDump killEach(ServerCluster cluster, RegistryDump before)
-            throws Exception {
+    private RegistryDump killEach(ServerCluster cluster, RegistryDump before) throws Exception {
         RegistryDump expected = before;
         for (ServerNode victim : cluster.nodes()) {
             victim.kill();
             ServerNode other = cluster.node((cluster.nodes().indexOf(victim) + 1) % 3);
             expected = GoldenLoad.oneMore(other.api(), expected);
+            client.changeThrough(List.of(other));
             victim.start();
             victim.awaitUp(UP);
             GoldenLoad.touch(cluster.node(2).api(), expected);
@@ -189,7 +191,7 @@ class JoiningIT {
     }
 
     /** As the runbook has it: stop it first, then take it out of every list. */
-    private static void takeOut(ServerCluster cluster, RegistryDump before) throws Exception {
+    private void takeOut(ServerCluster cluster, RegistryDump before) throws Exception {
         ServerNode leaves = cluster.node(2);
         List<ServerNode> stay = cluster.nodes().subList(0, 2);
         assertThat(leaves.stop()).as("ours ends by itself").isTrue();
@@ -210,8 +212,8 @@ class JoiningIT {
         assertAllSay(stay, GoldenLoad.oneMore(stay.get(1).api(), before));
     }
 
-    private static void assertAllSay(List<ServerNode> nodes, RegistryDump expected)
-            throws IOException {
+    private void assertAllSay(List<ServerNode> nodes, RegistryDump expected) throws IOException {
+        client.changeAndJudge(nodes);
         for (ServerNode node : nodes) {
             LiveClusters.assertSaysAfterStart(node, expected);
         }

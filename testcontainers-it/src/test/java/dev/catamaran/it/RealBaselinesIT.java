@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.catamaran.it.dump.GoldenLoad;
 import dev.catamaran.it.dump.LiveDump;
 import dev.catamaran.it.raft.HomeOf14;
+import dev.catamaran.it.raft.RaftGroups;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,7 +72,7 @@ class RealBaselinesIT {
             client.goRound(left);
             awaitSome(client);
 
-            tellLoss(RESTART, "nacos 2.0.4", client, left);
+            tellLoss(RESTART, "nacos 2.0.4", client, lost(client, left));
         }
     }
 
@@ -86,29 +88,35 @@ class RealBaselinesIT {
             await("the switch of 1.4")
                     .atMost(UP)
                     .until(() -> cluster.nodes().stream().allMatch(HomeOf14::hasLeft));
-            client.goRound(cluster.nodes());
-            awaitSome(client);
+            awaitWrite(client, cluster.node(0));
+            String leader = new RaftGroups(cluster.node(0)).leader("naming_persistent_service");
+            List<ServerNode> order = new ArrayList<>(cluster.nodes());
+            order.sort(
+                    Comparator.comparing(node -> !RaftGroups.peer(node.address()).equals(leader)));
 
-            for (ServerNode node : cluster.nodes()) {
+            // as it was measured: the leader goes first, and writes are lost just after one went
+            int lost = 0;
+            for (ServerNode node : order) {
+                client.goRound(cluster.nodes());
+                awaitSome(client);
                 node.stop();
+                awaitSome(client);
+                lost = lost(client, order.stream().filter(other -> other != node).toList());
+                if (lost > 0) {
+                    break;
+                }
                 node.become(next);
                 node.start();
                 await(node + " up")
                         .atMost(UP)
                         .pollInterval(Duration.ofSeconds(1))
                         .until(() -> node.whyNotUp().isEmpty() || hasHalted(cluster));
-                int wanted = client.acknowledged() + SOME;
-                await("acknowledged writes")
-                        .atMost(UP)
-                        .pollInterval(Duration.ofSeconds(1))
-                        .until(() -> client.acknowledged() >= wanted || hasHalted(cluster));
                 assumeTrue(
                         !hasHalted(cluster),
                         "another fault of real 2.0.4 ended the roll: naming_persistent_service"
                                 + " halted at an entry without an operation; run it again");
             }
-
-            tellLoss(ROLLING, "nacos 2.0.4 as 1.4.2 to 2.0.4", client, cluster.nodes());
+            tellLoss(ROLLING, "nacos 2.0.4 as 1.4.2, up to the first loss", client, lost);
         }
     }
 
@@ -134,16 +142,18 @@ class RealBaselinesIT {
         await("acknowledged writes").atMost(UP).until(() -> client.acknowledged() >= wanted);
     }
 
-    private static void tellLoss(
-            String story, String who, Registrations client, List<ServerNode> nodes) {
+    /** Stops the client; how many of its acknowledged writes are on none of these members. */
+    private static int lost(Registrations client, List<ServerNode> nodes) {
         client.stop();
         pass(LATER);
-        int lost =
-                await("the lists of " + nodes)
-                        .atMost(UP)
-                        .ignoreExceptions()
-                        .until(() -> client.lostOnAll(nodes), any -> true)
-                        .size();
+        return await("the lists of " + nodes)
+                .atMost(UP)
+                .ignoreExceptions()
+                .until(() -> client.lostOnAll(nodes), any -> true)
+                .size();
+    }
+
+    private static void tellLoss(String story, String who, Registrations client, int lost) {
         Witness.figure(
                 story, who + ", its own loss", lost + " of " + client.acknowledged() + " lost");
         assumeTrue(lost > 0, "the real servers did not meet their race this time; run it again");

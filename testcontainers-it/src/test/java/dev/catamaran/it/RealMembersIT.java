@@ -1,7 +1,6 @@
 package dev.catamaran.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
@@ -28,8 +27,6 @@ class RealMembersIT {
 
     /** Longer than a real server's report to a member that hangs takes to fail. */
     private static final Duration HANG = Duration.ofSeconds(12);
-
-    private static final Duration SOON = Duration.ofSeconds(90);
 
     private static final int ROUNDS = Integer.getInteger("catamaran.it.rounds", 1);
 
@@ -85,7 +82,7 @@ class RealMembersIT {
         private final ServerCluster cluster;
         private final OursSeat ours;
         private final List<RealSeat> reals;
-        private int writes;
+        private final Registrations client = new Registrations();
 
         private Beside(ServerCluster cluster) {
             this.cluster = cluster;
@@ -163,15 +160,7 @@ class RealMembersIT {
          * it (ADR 5), so an address that is theirs is looked for.
          */
         private void write() {
-            await("a write through a real server")
-                    .atMost(SOON)
-                    .ignoreExceptions()
-                    .until(
-                            () -> {
-                                writes++;
-                                String ip = "10.9." + writes / 200 + "." + writes % 200;
-                                return reals.get(writes % 2).acknowledges(ip);
-                            });
+            client.changeAndJudge(reals.stream().map(RealSeat::node).toList());
         }
 
         private void assertNobodyFell() throws Exception {

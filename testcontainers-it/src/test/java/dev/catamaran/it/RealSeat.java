@@ -114,7 +114,7 @@ final class RealSeat {
     }
 
     /** Tries to write a persistent instance once. */
-    boolean acknowledges(String ip) throws IOException {
+    private boolean acknowledges(String ip) throws IOException {
         Map<String, String> instance =
                 Map.of("serviceName", SERVICE, "ip", ip, "port", "80", "ephemeral", "false");
         return node.api().send("POST", "/v1/ns/instance", instance).isOk();

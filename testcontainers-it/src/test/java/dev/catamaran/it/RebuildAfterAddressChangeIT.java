@@ -31,6 +31,8 @@ class RebuildAfterAddressChangeIT {
 
     private static final int REFUSED = 3;
 
+    private final Served served = new Served();
+
     @TempDir Path folder;
 
     @Test
@@ -48,7 +50,7 @@ class RebuildAfterAddressChangeIT {
         assertThat(GoldenHomes.pictures(homes)).as("undone, to the byte").isEqualTo(before);
 
         tool.planned(maps, homes);
-        Served.everything(
+        served.everything(
                 "2.4.1 homes on 2.4.3",
                 ClusterPlan.of(server, 3).onHomes(homes).at(now),
                 GoldenHomes.said241());
@@ -82,12 +84,13 @@ class RebuildAfterAddressChangeIT {
             GoldenLoad.into(before.node(0).api());
             // a follower may apply an override before the instance it is for, as in a replay
             LiveClusters.assertAllSayAfterStart(before, GoldenLoad.expected());
+            served.writeTo(before);
             before.stop();
 
             List<String> now = Addresses.free(3);
             tool.planned(ToolRun.maps(before.addresses(), now), before.homes());
             RegistryDump more =
-                    Served.everything(
+                    served.everything(
                             version,
                             ClusterPlan.of(server, 3).onHomes(before.homes()).at(now),
                             GoldenLoad.expected());
@@ -96,7 +99,7 @@ class RebuildAfterAddressChangeIT {
             // each member takes the address of the next
             List<String> turned = List.of(now.get(1), now.get(2), now.get(0));
             tool.planned(ToolRun.maps(now, turned), before.homes());
-            Served.everything(
+            served.everything(
                     version + " after a 3-cycle",
                     ClusterPlan.of(server, 3).onHomes(before.homes()).at(turned),
                     more);
@@ -114,7 +117,7 @@ class RebuildAfterAddressChangeIT {
         List<String> swapped = List.of(now.get(1), now.get(0), now.get(2));
         tool.planned(ToolRun.maps(now, swapped), homes);
         RegistryDump more =
-                Served.everything(
+                served.everything(
                         "2.4.1 homes after a swap",
                         ClusterPlan.of(server, 3).onHomes(homes).at(swapped),
                         GoldenHomes.said241());
@@ -124,7 +127,7 @@ class RebuildAfterAddressChangeIT {
                         .map(address -> address.replace("127.0.0.1", "localhost"))
                         .toList();
         tool.planned(ToolRun.maps(swapped, names), homes);
-        Served.everything(
+        served.everything(
                 "2.4.1 homes at host names",
                 ClusterPlan.of(server, 3).onHomes(homes).at(names),
                 more);

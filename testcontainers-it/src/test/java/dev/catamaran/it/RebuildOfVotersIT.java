@@ -29,6 +29,8 @@ class RebuildOfVotersIT {
 
     private static final Duration UP = Duration.ofSeconds(150);
 
+    private final Served served = new Served();
+
     @TempDir Path folder;
 
     @Test
@@ -79,7 +81,7 @@ class RebuildOfVotersIT {
         shrink.addAll(List.of("--target", first + "=" + alone));
         tool.planned(shrink, GoldenHomes.unpack("2.4.1", folder));
         RegistryDump more =
-                Served.everything(
+                served.everything(
                         "three 2.4.1 homes to one on 2.4.3",
                         ClusterPlan.of(server, 1).onHomes(List.of(alone)).at(List.of(first)),
                         GoldenHomes.said241());
@@ -92,7 +94,7 @@ class RebuildOfVotersIT {
             asked.addAll(List.of("--target", now.get(i) + "=" + three.get(i)));
         }
         tool.planned(asked, List.of(alone));
-        Served.everything(
+        served.everything(
                 "one 2.4.3 home to three", ClusterPlan.of(server, 3).onHomes(three).at(now), more);
     }
 
@@ -116,7 +118,7 @@ class RebuildOfVotersIT {
             String home = old.homes().get(0).toString();
             tool.rebuilt(List.of("here", home, "--address", "127.0.0.2", "--yes"));
 
-            Served.everything("standalone 2.4.0.1 as 2.4.1", moved, GoldenLoad.expected());
+            served.everything("standalone 2.4.0.1 as 2.4.1", moved, GoldenLoad.expected());
         }
     }
 }

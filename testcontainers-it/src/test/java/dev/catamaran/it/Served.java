@@ -11,7 +11,12 @@ import java.time.Duration;
 /** Starts servers on rebuilt homes and asks each of them for every record. */
 final class Served {
 
-    private Served() {}
+    private final Registrations client = new Registrations();
+
+    /** Has a client write before the rebuild; its history is judged after each later start. */
+    void writeTo(ServerCluster cluster) {
+        client.changeAndJudge(cluster.nodes());
+    }
 
     /**
      * Starts all, waits until every group is led, compares every field on every member, then has
@@ -20,7 +25,7 @@ final class Served {
      * @param what for the line that tells how long it took
      * @return what they say after the writes
      */
-    static RegistryDump everything(String what, ClusterPlan plan, RegistryDump expected)
+    RegistryDump everything(String what, ClusterPlan plan, RegistryDump expected)
             throws IOException {
         try (ServerCluster cluster = plan.prepare()) {
             long started = System.nanoTime();
@@ -33,7 +38,7 @@ final class Served {
     }
 
     /** The same on servers that run already. */
-    static RegistryDump ask(
+    private RegistryDump ask(
             String what, ServerCluster cluster, long startedNanos, RegistryDump expected)
             throws IOException {
         Duration led = Duration.ofNanos(System.nanoTime() - startedNanos);
@@ -42,6 +47,7 @@ final class Served {
         int last = cluster.nodes().size() - 1;
         RegistryDump more = GoldenLoad.oneMore(cluster.node(last).api(), expected);
         LiveClusters.assertAllSayAfterStart(cluster, more);
+        writeTo(cluster);
         System.err.printf(
                 "REBUILT %s: all groups led after %.1f s, %d services, %d instances, %d fields"
                         + " equal on each member, a write taken by each group%n",

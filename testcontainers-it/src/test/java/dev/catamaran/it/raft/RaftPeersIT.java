@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -254,6 +253,7 @@ class RaftPeersIT {
                             () -> {
                                 for (RaftWriter writer : writers) {
                                     assertAgreed(writer);
+                                    writer.assertServedBy(seats);
                                 }
                             });
             int acknowledged = writers.stream().mapToInt(RaftWriter::acknowledgements).sum();
@@ -268,8 +268,8 @@ class RaftPeersIT {
             boolean wrong = false;
             for (RaftSeat seat : seats) {
                 RaftSeat.Copy copy = seat.copy(writer.service());
-                Set<String> held = writer.missedBy(copy.instances().keySet());
-                Set<String> served = writer.missedBy(new TreeSet<>(seat.served(writer.service())));
+                List<String> held = writer.missedBy(copy.instances().keySet());
+                List<String> served = writer.missedBy(seat.served(writer.service()));
                 wrong |= !held.isEmpty() || !served.isEmpty();
                 lists.add(copy.instances());
                 found.add(
@@ -288,7 +288,7 @@ class RaftPeersIT {
                     .isFalse();
         }
 
-        private static String brief(Set<String> wrong) {
+        private static String brief(List<String> wrong) {
             return wrong.size() + " " + wrong.stream().limit(5).toList();
         }
 

@@ -1,12 +1,14 @@
 package dev.catamaran.it.raft;
 
+import dev.catamaran.history.Finding;
+import dev.catamaran.it.writers.ServiceHistory;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.List;
+import java.util.Queue;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,15 +26,13 @@ final class RaftWriter {
     private volatile boolean ends;
     private int made;
 
-    /** What was acknowledged last of each instance: there, or gone. */
-    private final Map<String, Boolean> acknowledged = new TreeMap<>();
+    private final ServiceHistory history;
 
-    /** What ended without an answer or with a refusal: it may be there or not. */
-    private final Set<String> unknown = new TreeSet<>();
+    /** Instances that were acknowledged and that it has not tried to remove, the oldest first. */
+    private final Queue<String> there = new ArrayDeque<>();
 
-    private int acknowledgements;
-
-    private RaftWriter(RaftSeat seat, String service, Duration pause) {
+    private RaftWriter(RaftSeat seat, String service, Duration pause, ServiceHistory history) {
+        this.history = history;
         this.seat = seat;
         this.service = service;
         this.pause = pause;
@@ -41,18 +41,17 @@ final class RaftWriter {
     }
 
     static RaftWriter start(RaftSeat seat, String service, Duration pause) {
-        RaftWriter writer = new RaftWriter(seat, service, pause);
+        RaftWriter writer = new RaftWriter(seat, service, pause, new ServiceHistory("", service));
         writer.thread.start();
         return writer;
     }
 
     /** The same client, which writes on after a pause. */
     static RaftWriter resume(RaftWriter before) {
-        RaftWriter writer = new RaftWriter(before.seat, before.service, before.pause);
+        RaftWriter writer =
+                new RaftWriter(before.seat, before.service, before.pause, before.history);
         writer.made = before.made;
-        writer.acknowledged.putAll(before.acknowledged);
-        writer.unknown.addAll(before.unknown);
-        writer.acknowledgements = before.acknowledgements;
+        writer.there.addAll(before.there);
         writer.thread.start();
         return writer;
     }
@@ -68,47 +67,32 @@ final class RaftWriter {
         }
     }
 
-    private synchronized void write() {
-        Optional<String> old =
-                random.nextInt(4) == 0
-                        ? acknowledged.entrySet().stream()
-                                .filter(Map.Entry::getValue)
-                                .map(Map.Entry::getKey)
-                                .filter(ip -> !unknown.contains(ip))
-                                .findFirst()
-                        : Optional.empty();
-        String ip =
-                old.orElseGet(
-                        () ->
-                                "10."
-                                        + made / 62_500
-                                        + "."
-                                        + made / 250 % 250
-                                        + "."
-                                        + (1 + made++ % 250));
-        if (seat.change(old.isPresent() ? "DELETE" : "POST", service, ip)) {
-            acknowledged.put(ip, old.isEmpty());
-            acknowledgements++;
-        } else {
-            unknown.add(ip);
+    private void write() {
+        if (random.nextInt(4) == 0 && !there.isEmpty()) {
+            String old = there.remove();
+            history.note(seat.address(), old, false, () -> seat.change("DELETE", service, old));
+            return;
+        }
+        String ip = "10.%d.%d.%d".formatted(made / 62_500, made / 250 % 250, 1 + made % 250);
+        made++;
+        if (history.note(seat.address(), ip, true, () -> seat.change("POST", service, ip))) {
+            there.add(ip);
         }
     }
 
     /** Changes that were acknowledged so far. */
-    synchronized int acknowledgements() {
-        return acknowledgements;
+    int acknowledgements() {
+        return history.acknowledged();
     }
 
-    /** What is wrong with a copy of the service; empty if nothing is. */
-    synchronized Set<String> missedBy(Set<String> held) {
-        Set<String> wrong = new TreeSet<>();
-        acknowledged.forEach(
-                (ip, there) -> {
-                    if (!unknown.contains(ip) && held.contains(ip) != there) {
-                        wrong.add(ip + (there ? " is lost" : " is back"));
-                    }
-                });
-        return wrong;
+    /** What the history checker finds wrong with a copy of the service; empty if nothing is. */
+    List<String> missedBy(Collection<String> held) {
+        return history.judge(service, held).stream().map(Finding::text).toList();
+    }
+
+    /** The history checker finds nothing in what these members list, and that has one digest. */
+    void assertServedBy(List<RaftSeat> seats) throws IOException {
+        history.assertWhole(seats.stream().map(RaftSeat::node).toList());
     }
 
     /** Ends with the write that is under way. */

@@ -19,10 +19,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -167,16 +164,7 @@ class SwitchOf14IT {
                 .untilAsserted(
                         () -> {
                             for (RaftWriter writer : writers) {
-                                Set<Set<String>> all = new HashSet<>();
-                                for (RaftSeat seat : seats) {
-                                    Set<String> served =
-                                            new TreeSet<>(seat.served(writer.service()));
-                                    all.add(served);
-                                    assertThat(writer.missedBy(served))
-                                            .as("%s at %s", writer.service(), seat)
-                                            .isEmpty();
-                                }
-                                assertThat(all).as(writer.service()).hasSize(1);
+                                writer.assertServedBy(seats);
                             }
                         });
         int acknowledged = writers.stream().mapToInt(RaftWriter::acknowledgements).sum();

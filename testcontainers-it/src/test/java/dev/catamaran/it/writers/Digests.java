@@ -4,15 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.digest.Digest;
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.members.ClusterStatus;
 import dev.catamaran.tool.members.MemberApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
-/** The digests that members of ours have of all their records; real servers have none. */
+/**
+ * Digests: those that members of ours keep of all their records, and those of anybody's answers.
+ */
 public final class Digests {
 
     private static final Duration SETTLED = Duration.ofMinutes(4);
@@ -42,5 +52,29 @@ public final class Digests {
             }
         }
         return digests;
+    }
+
+    /** The digest of the {@code hosts} in a list of instances, without their health. */
+    static Digest ofListed(ServiceKey service, JsonNode hosts) {
+        RegistryTable table = RegistryTable.EMPTY;
+        for (JsonNode host : hosts) {
+            Map<String, String> labels = new TreeMap<>();
+            host.path("metadata")
+                    .forEachEntry((name, value) -> labels.put(name, value.asString("")));
+            InstanceKey key =
+                    new InstanceKey(
+                            service,
+                            host.path("ip").asString(""),
+                            host.path("port").asInt(0),
+                            host.path("clusterName").asString(""));
+            table =
+                    table.with(
+                            InstanceRecord.persistent(
+                                    key,
+                                    host.path("weight").asDouble(0),
+                                    host.path("enabled").asBoolean(false),
+                                    labels));
+        }
+        return table.digest();
     }
 }

@@ -27,9 +27,6 @@ public final class Writers implements AutoCloseable {
     /** The clients of a seat are served again, and all copies are alike, within this. */
     private static final Duration SETTLED = Duration.ofMinutes(5);
 
-    /** A server gives up on a write within 6 s; five times that, and a loss is a loss. */
-    private static final long LATE_NS = 30_000_000_000L;
-
     /** Acknowledged changes of each client without which nothing was shown. */
     private static final int SOME = 5;
 
@@ -124,7 +121,7 @@ public final class Writers implements AutoCloseable {
                         .filter(call -> call.record().service().name().equals(writer.service()))
                         .toList();
         List<String> wrong =
-                new HistoryChecker(LATE_NS)
+                new HistoryChecker(ServiceHistory.LATE_NS)
                         .judge(own, views).stream()
                                 .filter(finding -> finding.kind().fatal())
                                 .map(Finding::text)
