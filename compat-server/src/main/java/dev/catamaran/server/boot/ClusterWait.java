@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until the real servers of the list say that a member can join them. What they are is not
- * guessed: a member that began groups of its own beside theirs would have another truth.
+ * Waits until a real server of the list, or a member that has joined those, says that a member can
+ * join. What they are is not guessed: a member that began groups of its own beside theirs would
+ * have another truth.
  */
 final class ClusterWait {
 
@@ -22,24 +23,25 @@ final class ClusterWait {
 
     /** Returns once they do, however long that takes. */
     static void untilJoinable(ServerSettings settings) throws IOException {
-        List<String> realServers = settings.realServers();
+        // a planned seat may still be that of a real server
+        List<String> others = settings.others();
         String said = "";
         try (HttpMemberClient client = MemberBeans.client(settings, () -> "")) {
             client.start();
             RealClusterLook look = new RealClusterLook(client);
-            for (Optional<String> why = look.whyNotYet(realServers);
+            for (Optional<String> why = look.whyNotYet(others);
                     why.isPresent();
-                    why = look.whyNotYet(realServers)) {
+                    why = look.whyNotYet(others)) {
                 if (!why.get().equals(said)) {
                     said = why.get();
                     LOG.info("waits-to-join because=\"{}\"", said);
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
                 if (Thread.currentThread().isInterrupted()) {
-                    throw new IOException("interrupted while waiting for " + realServers);
+                    throw new IOException("interrupted while waiting for " + others);
                 }
             }
         }
-        LOG.info("joins real-servers={}", realServers);
+        LOG.info("joins members={}", others);
     }
 }

@@ -27,10 +27,7 @@ final class ConfigGroupCheck {
      * Why the member must not start; empty when it may. Asks the other members, changes nothing.
      */
     static Optional<Refusal> run(ServerSettings settings) {
-        List<String> others =
-                settings.members().stream()
-                        .filter(member -> !member.equals(settings.self()))
-                        .toList();
+        List<String> others = settings.others();
         if (settings.givesUpConfigGroup()
                 || others.isEmpty()
                 || Files.exists(HomeMarker.file(settings.home()))) {

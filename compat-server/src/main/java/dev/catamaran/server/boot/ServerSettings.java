@@ -125,6 +125,11 @@ public record ServerSettings(
         return plan.joins();
     }
 
+    /** Members at the start, without this one. */
+    List<String> others() {
+        return members.stream().filter(member -> !member.equals(self())).toList();
+    }
+
     /** Members at the start that are real servers and shall stay real ones. */
     public List<String> realServers() {
         List<String> planned = planned();

@@ -105,7 +105,9 @@ final class SettingsReader {
                             + " must be longer than "
                             + SettingKey.LEGACY_BEAT_INTERVAL.key());
         }
-        if (settings.joins() && settings.realServers().isEmpty()) {
+        if (settings.joins()
+                && settings.realServers().isEmpty()
+                && (plan.named().isEmpty() || members.size() == 1)) {
             problems.add(
                     SettingKey.JOIN.key()
                             + " = 'yes' needs real servers to join: name the members that run"

@@ -39,9 +39,9 @@ public final class RealClusterLook {
      * Why a member cannot join these servers now; empty once one of them says that it can. Waits
      * for their answers.
      */
-    public Optional<String> whyNotYet(List<String> realServers) {
+    public Optional<String> whyNotYet(List<String> members) {
         StringBuilder why = new StringBuilder();
-        for (String address : realServers) {
+        for (String address : members) {
             Optional<String> not = whyNotYet(address);
             if (not.isEmpty()) {
                 return Optional.empty();
@@ -52,12 +52,15 @@ public final class RealClusterLook {
     }
 
     private Optional<String> whyNotYet(String address) {
+        Optional<Report> said = ask(address, MemberReporter.SELF).flatMap(ReportJson::readAnswer);
+        if (said.isPresent() && said.get().catamaran()) {
+            // whoever takes the last seat finds no real server to ask
+            return said.get().belongs().cluster().equals(Belonging.JOINED)
+                    ? Optional.empty()
+                    : Optional.of("runs Catamaran, and has not joined real 2.x servers");
+        }
         Optional<MemberVersion> version =
-                ask(address, MemberReporter.SELF)
-                        .flatMap(ReportJson::readAnswer)
-                        .filter(report -> !report.catamaran())
-                        .flatMap(Report::version)
-                        .flatMap(MemberVersion::parse);
+                said.flatMap(Report::version).flatMap(MemberVersion::parse);
         if (version.isEmpty()) {
             return Optional.of("does not say what it is");
         }

@@ -209,6 +209,15 @@ class SettingsReaderTest {
     }
 
     @Test
+    void allSeatsOfRealServersCanBePlanned() throws IOException {
+        conf("cluster.conf", "127.0.0.1:8848\n127.0.0.1:8868\n");
+        set.put("catamaran.join", "yes");
+        set.put("catamaran.planned", "127.0.0.1:8848,127.0.0.1:8868");
+
+        assertThat(usable().joins()).isTrue();
+    }
+
+    @Test
     void takesTheListOfRealServersWhereTheyWouldFindIt() throws IOException {
         conf(
                 "application.properties",
