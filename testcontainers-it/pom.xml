@@ -12,8 +12,8 @@
   <description>Compatibility suites: real servers and ours, as black boxes.</description>
 
   <properties>
-    <!-- tests of this tag take minutes each and run with -Pfull only -->
-    <it.excluded>full</it.excluded>
+    <!-- tests of these tags take minutes each and run with the profile of that name only -->
+    <it.excluded>full,figures</it.excluded>
     <!-- the fast gear never asks an image registry -->
     <catamaran.it.pull>false</catamaran.it.pull>
   </properties>
@@ -100,7 +100,6 @@
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
           </environmentVariables>
           <systemPropertyVariables>
-            <catamaran.it.mode>process</catamaran.it.mode>
             <catamaran.it.pull>${catamaran.it.pull}</catamaran.it.pull>
           </systemPropertyVariables>
           <excludedGroups>${it.excluded}</excludedGroups>
@@ -118,30 +117,10 @@
               <includes>
                 <include>**/*IT.java</include>
               </includes>
-              <excludes>
-                <exclude>**/HandoverIT.java</exclude>
-              </excludes>
+              <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
               <systemPropertyVariables>
                 <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>
                 <catamaran.maven>${maven.home}/bin/mvn</catamaran.maven>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <!-- the same, with each server in a container where there is Docker -->
-          <execution>
-            <id>in-containers</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/HandoverIT.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>
-                <catamaran.maven>${maven.home}/bin/mvn</catamaran.maven>
-                <catamaran.it.mode>auto</catamaran.it.mode>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -153,8 +132,15 @@
     <profile>
       <id>full</id>
       <properties>
-        <it.excluded/>
+        <it.excluded>figures</it.excluded>
         <catamaran.it.pull>true</catamaran.it.pull>
+      </properties>
+    </profile>
+    <!-- benchmarks: they want a quiet machine -->
+    <profile>
+      <id>figures</id>
+      <properties>
+        <it.excluded>full</it.excluded>
       </properties>
     </profile>
   </profiles>

@@ -1,6 +1,7 @@
 package dev.catamaran.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
@@ -13,6 +14,7 @@ import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
+import dev.catamaran.it.writers.ServiceHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -143,31 +145,26 @@ class AllUpIT {
     }
 
     /** Each takes some, also those that real servers pass on to another by their hash. */
-    private static void register(ServerCluster cluster, String service) throws IOException {
-        int count = 0;
-        for (int port = 1; port <= 4; port++) {
-            for (ServerNode node : cluster.nodes()) {
-                count++;
-                Map<String, String> instance =
-                        Map.of(
-                                "serviceName",
-                                service,
-                                "ip",
-                                "10.7.0." + count,
-                                "port",
-                                "80",
-                                "ephemeral",
-                                "false");
-                register(node, instance);
-            }
+    private static void register(ServerCluster cluster, String service) {
+        ServiceHistory history = new ServiceHistory("", service);
+        for (int i = 0; i < 12; i++) {
+            ServerNode node = cluster.node(i % 3);
+            String ip = "10.7.0." + (i + 1);
+            Map<String, String> instance =
+                    Map.of("serviceName", service, "ip", ip, "port", "80", "ephemeral", "false");
+            history.note(
+                    node.address(),
+                    ip,
+                    true,
+                    () -> {
+                        assertThatNoException().isThrownBy(() -> register(node, instance));
+                        return true;
+                    });
         }
-        int expected = count;
-        for (ServerNode node : cluster.nodes()) {
-            await(node + " lists " + expected)
-                    .atMost(UP)
-                    .ignoreExceptions()
-                    .until(() -> listed(node, service) == expected);
-        }
+        await("all list " + service)
+                .atMost(UP)
+                .ignoreExceptions()
+                .untilAsserted(() -> history.assertWhole(cluster.nodes()));
     }
 
     /**
@@ -226,10 +223,5 @@ class AllUpIT {
                 .map(host -> host.path("port").asInt())
                 .sorted()
                 .toList();
-    }
-
-    private static int listed(ServerNode node, String service) throws IOException {
-        String text = node.api().get("/v1/ns/instance/list", Map.of("serviceName", service)).text();
-        return JsonMapper.shared().readTree(text).path("hosts").size();
     }
 }

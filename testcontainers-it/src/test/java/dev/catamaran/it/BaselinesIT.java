@@ -60,6 +60,9 @@ class BaselinesIT {
             first.awaitUp(SOON);
             assertThat(client.register(first)).isTrue();
             assertThat(client.register(second)).isTrue();
+            client.goRound(List.of(first, second));
+            RealBaselinesIT.awaitSome(client);
+            client.stop();
             assertWhole(client, List.of(first, second));
 
             third.start();
@@ -94,7 +97,9 @@ class BaselinesIT {
             assertWhole(client, cluster.nodes());
             LiveClusters.assertAllSayAfterStart(cluster, GoldenLoad.expected());
             Witness.figure(
-                    RealBaselinesIT.ROLLING, "ours", "0 of " + client.acknowledged() + " lost");
+                    RealBaselinesIT.ROLLING,
+                    "ours, restarted in turn and moved up to FINALIZED",
+                    "0 of " + client.acknowledged() + " lost");
         }
     }
 

@@ -39,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The end of the way: three members of ours, FINALIZED, are replaced by real servers, one at a
  * time, on the same seats. Every record is then equal, field by field, on each of them.
  */
-@InSuite(Suite.HANDOVER)
+@InSuite(value = Suite.HANDOVER, containers = true)
 class HandoverIT {
 
     private static final Duration UP = Duration.ofMinutes(10);

@@ -79,7 +79,7 @@ class RealBaselinesIT {
     /** 1.4.2 is published nowhere; a 2.0.4 that takes itself for one writes by the code of 1.4. */
     @Test
     void aRollingUpgradeLosesWhatWasAcknowledged() throws Exception {
-        Witness.figure(ROLLING, "nacos 1.4.2 to 2.0.3, measured earlier", "5 of 577 lost");
+
         NacosServer next = RealServers.nacos("2.0.4");
         try (ServerCluster cluster = next.as14().cluster(3);
                 Registrations client = new Registrations()) {
@@ -137,7 +137,7 @@ class RealBaselinesIT {
                 .until(() -> client.register(node));
     }
 
-    private static void awaitSome(Registrations client) {
+    static void awaitSome(Registrations client) {
         int wanted = client.acknowledged() + SOME;
         await("acknowledged writes").atMost(UP).until(() -> client.acknowledged() >= wanted);
     }

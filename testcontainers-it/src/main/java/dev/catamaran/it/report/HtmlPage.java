@@ -59,8 +59,9 @@ final class HtmlPage {
                     .append(text(ends.get(ends.size() - 1)));
         }
         out.append(
-                ".</p>\n<p>A column is a version of real servers, their homes or clients; a test"
-                        + " stands under each that took part.</p>\n");
+                ".</p>\n"
+                        + "<p>A column is a version of real servers, or of homes that they wrote; a"
+                        + " test stands under each that took part.</p>\n");
     }
 
     private void drawn() {
@@ -78,7 +79,7 @@ final class HtmlPage {
                 out.append("</th><td colspan=")
                         .append(columns.size())
                         .append("><small>")
-                        .append(Pages.NOT_IN_THIS_RUN)
+                        .append(Words.notInThisRun(suite))
                         .append("</small></td></tr>\n");
                 continue;
             }
@@ -146,7 +147,7 @@ final class HtmlPage {
             out.append("<h3 id=\"").append(suite.title()).append("\">").append(suite.title());
             out.append("</h3>\n<p>").append(text(suite.sentence())).append("</p>\n");
             if (matrix.of(suite).isEmpty()) {
-                out.append("<p>").append(Pages.NOT_IN_THIS_RUN).append("</p>\n");
+                out.append("<p>").append(Words.notInThisRun(suite)).append("</p>\n");
                 continue;
             }
             out.append("<table><tbody>\n");
@@ -161,6 +162,9 @@ final class HtmlPage {
                         .append(Words.time(trial.seconds()))
                         .append("</td><td>")
                         .append(text(Words.seen(trial)))
+                        .append("<small>build ")
+                        .append(text(trial.build()))
+                        .append("</small>")
                         .append("</td></tr>\n");
             }
             out.append("</tbody></table>\n");

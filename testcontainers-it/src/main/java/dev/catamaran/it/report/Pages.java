@@ -21,25 +21,28 @@ import tools.jackson.databind.json.JsonMapper;
  * one folder at once.
  *
  * @param folder for example {@code target/compatibility}
- * @param build fingerprint of what is tested; trials of another build are left out
+ * @param build fingerprint of what is tested
+ * @param spansBuilds whether trials of other builds count, too; the pages then say so
  */
-public record Pages(Path folder, String build) {
-
-    static final String NOT_IN_THIS_RUN =
-            "not in this run; <code>mvn -B verify -Pfull</code> has all";
+public record Pages(Path folder, String build, boolean spansBuilds) {
 
     public Pages {
         requireNonNull(folder, "folder is null");
         requireNonNull(build, "build is null");
     }
 
-    /** What was found out before about this test on this build. */
+    /** What was found out before about this test. */
     public Optional<Trial> find(String id) {
-        return read(file(id)).filter(trial -> trial.build().equals(build));
+        return read(file(id)).filter(this::counts);
+    }
+
+    private boolean counts(Trial trial) {
+        return spansBuilds || trial.build().equals(build);
     }
 
     /**
-     * Keeps a trial, in place of an earlier one of the same test, and makes the pages anew.
+     * Keeps a trial, in place of an earlier one of the same test, and makes the pages anew. A skip
+     * does not replace a verdict.
      *
      * @throws IOException if they cannot be written
      */
@@ -53,13 +56,15 @@ public record Pages(Path folder, String build) {
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE)) {
                 channel.lock();
-                write(file(trial.id()), json(trial));
+                if (isVerdict(trial) || find(trial.id()).filter(Pages::isVerdict).isEmpty()) {
+                    write(file(trial.id()), json(trial));
+                }
                 render();
             }
         }
     }
 
-    /** All trials of this build. */
+    /** All trials that count. */
     public List<Trial> all() throws IOException {
         List<Trial> found = new ArrayList<>();
         if (!Files.isDirectory(trials())) {
@@ -68,7 +73,7 @@ public record Pages(Path folder, String build) {
         try (Stream<Path> files = Files.list(trials())) {
             for (Path file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
                 Optional<Trial> trial = read(file);
-                if (trial.isPresent() && trial.get().build().equals(build)) {
+                if (trial.isPresent() && counts(trial.get())) {
                     found.add(trial.get());
                 }
             }
@@ -76,9 +81,17 @@ public record Pages(Path folder, String build) {
         return found;
     }
 
-    /** One line on what was run, and where more stands. */
+    /** What was run, and where more stands. */
     public String summary() throws IOException {
-        return Words.summary(new Matrix(all())) + "; see " + folder.resolve("index.html");
+        Matrix matrix = new Matrix(all());
+        return Words.summary(matrix)
+                + "; see "
+                + folder.resolve("index.html")
+                + Words.covered(matrix);
+    }
+
+    private static boolean isVerdict(Trial trial) {
+        return trial.result() != Trial.Result.NOT_RUN;
     }
 
     private void render() throws IOException {

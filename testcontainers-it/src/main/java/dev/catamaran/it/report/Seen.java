@@ -56,17 +56,17 @@ public record Seen(List<String> parts, List<String> ways, List<Long> seeds, List
         return List.copyOf(all);
     }
 
-    /** The versions that took part, each once; empty if ours were alone. */
+    /** The servers and homes that took part, each once; empty if ours were alone. */
     List<String> versions() {
         List<String> versions = new ArrayList<>();
         for (String part : parts) {
             Matcher found = VERSION.matcher(part);
             if (OTHERS.matcher(part).matches()) {
                 versions.add(part);
-            } else if (found.find() && !versions.contains(found.group())) {
-                versions.add(found.group());
+            } else if (found.find() && !part.startsWith("client ")) {
+                versions.add(part.startsWith("home") ? "home of " + found.group() : found.group());
             }
         }
-        return versions;
+        return versions.stream().distinct().toList();
     }
 }

@@ -12,7 +12,7 @@ import static java.util.Objects.requireNonNull;
  * @param seconds how long it took
  * @param because why it failed or was not run; empty when it passed
  * @param seen what it used and measured
- * @param build fingerprint of what was tested; results of another one say nothing of this
+ * @param build fingerprint of what was tested
  * @param at when it ended, in UTC, to the second
  */
 public record Trial(

@@ -19,12 +19,14 @@ final class Words {
     }
 
     static String summary(Matrix matrix) {
-        return "%d tests: %d passed, %d failed, %d not run"
+        long builds = matrix.trials().stream().map(Trial::build).distinct().count();
+        return "%d tests: %d passed, %d failed, %d not run%s"
                 .formatted(
                         matrix.trials().size(),
                         matrix.of(Trial.Result.PASSED).size(),
                         matrix.of(Trial.Result.FAILED).size(),
-                        matrix.of(Trial.Result.NOT_RUN).size());
+                        matrix.of(Trial.Result.NOT_RUN).size(),
+                        builds > 1 ? ", on " + builds + " builds" : "");
     }
 
     /** What took part in a trial, in which way and from which seeds. */
@@ -43,5 +45,31 @@ final class Words {
     private static String join(Seen seen) {
         List<Long> seeds = seen.seeds();
         return seeds.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    /** Markup that tells how to run a suite. */
+    static String notInThisRun(Suite suite) {
+        return "not in this run; <code>mvn -B verify -P%s</code> has it"
+                .formatted(suite == Suite.FIGURES ? "figures" : "full");
+    }
+
+    /** A line for each suite: what it has shown, and with whom. */
+    static String covered(Matrix matrix) {
+        StringBuilder text = new StringBuilder();
+        for (Suite suite : Suite.values()) {
+            Matrix.Cell all = new Matrix.Cell(matrix.of(suite));
+            String with =
+                    matrix.columns().stream()
+                            .filter(column -> !matrix.cell(suite, column).isEmpty())
+                            .collect(Collectors.joining(", "));
+            text.append(
+                    "%n  %-30s%s"
+                            .formatted(
+                                    suite.title(),
+                                    all.isEmpty()
+                                            ? "not in this run"
+                                            : all.text() + " (" + with + ")"));
+        }
+        return text.toString();
     }
 }

@@ -14,16 +14,18 @@ public final class RollPlanner {
     private static final List<String> CLIENTS =
             List.of("1.1.4", "1.4.7", "2.0.4", "2.2.4", "2.5.2");
 
+    private final Route route;
     private final Random random;
     private final List<RollStep> steps = new ArrayList<>();
 
-    private RollPlanner(long seed) {
+    private RollPlanner(Route route, long seed) {
+        this.route = route;
         this.random = new Random(seed);
     }
 
     /** The plan of this seed on this route; always the same. */
     public static RollPlan draw(Route route, long seed) {
-        RollPlanner planner = new RollPlanner(seed);
+        RollPlanner planner = new RollPlanner(route, seed);
         String from = planner.one(route.begins());
         String to =
                 route == Route.UP_AND_BACK
@@ -33,7 +35,7 @@ public final class RollPlanner {
         List<String> clients =
                 planner.some(route.isFrom1x() ? CLIENTS_OF_1X : CLIENTS, route.isFrom1x() ? 1 : 2);
         switch (route) {
-            case UP_FROM_1X -> planner.upFrom1x();
+            case UP_FROM_1X, UP_FROM_14 -> planner.upFrom1x();
             case UP_AND_BACK -> planner.upAndBack();
             case THROUGH_2X -> planner.through2x();
         }
@@ -71,7 +73,7 @@ public final class RollPlanner {
 
     private void through2x() {
         List<Integer> seats = members();
-        List<Integer> ours = seats.subList(0, 1 + random.nextInt(2));
+        List<Integer> ours = seats.subList(0, 1 + random.nextInt(RollPlan.MEMBERS));
         for (int member : ours) {
             steps.add(new RollStep.Ours(member, random.nextBoolean()));
             perhapsHarm(ours.subList(0, ours.indexOf(member) + 1));
@@ -83,7 +85,9 @@ public final class RollPlanner {
         List<Integer> seats = members();
         for (int member : seats) {
             steps.add(
-                    steps.isEmpty() ? new RollStep.Begin(member) : new RollStep.Ours(member, true));
+                    steps.isEmpty() && route != Route.UP_FROM_14
+                            ? new RollStep.Begin(member)
+                            : new RollStep.Ours(member, true));
             perhapsHarm(seats.subList(0, seats.indexOf(member) + 1));
         }
     }

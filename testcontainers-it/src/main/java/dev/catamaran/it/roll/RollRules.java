@@ -73,15 +73,12 @@ public final class RollRules {
 
     private void takeOurs(RollStep.Ours step) {
         demand(seat(step.member()) == Seat.FIRST, "take the seat of a real server");
-        if (plan.route().isFrom1x()) {
+        if (plan.route().isFrom1x() && plan.route() != Route.UP_FROM_14) {
             demand(!all(Seat.FIRST), "keep 1.4 servers on the raft of 1.x by one of ours");
         }
         seats[step.member() - 1] = Seat.OURS;
         if (plan.route().isFrom1x()) {
             demand(step.keepsHome(), "take over the records of 1.x with the home");
-        } else {
-            // a member that joins waits for a real server to say where its records are
-            demand(!all(Seat.OURS), "leave a real server among those that are joined");
         }
     }
 

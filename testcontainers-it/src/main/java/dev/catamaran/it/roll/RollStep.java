@@ -70,7 +70,9 @@ public sealed interface RollStep {
         }
     }
 
-    /** All stop, and the servers that the plan began with start on the homes as they are. */
+    /**
+     * All stop, and the servers that the plan began with start on the homes (runbook: back-to-1x).
+     */
     record TurnBack() implements RollStep {
         @Override
         public String line() {

@@ -6,9 +6,11 @@ import java.util.List;
 public enum Route {
     /** From the store of 1.x through all phases to real servers of 2.x. */
     UP_FROM_1X("2.0.4"),
+    /** The same from 1.4 servers alone, which have left the raft of 1.x for a group of JRaft. */
+    UP_FROM_14("2.0.4"),
     /** Up to JRAFT and back under load, and then the old servers again. */
     UP_AND_BACK("2.0.4"),
-    /** Ours join a 2.x cluster, and later servers take all seats. */
+    /** Ours take some or all seats of a 2.x cluster, and later servers take all seats. */
     THROUGH_2X("2.0.4 2.1.2 2.2.3 2.3.2 2.4.3");
 
     /** Each can open a home of ours, whose files need 2.2.1 or later, and of those before it. */

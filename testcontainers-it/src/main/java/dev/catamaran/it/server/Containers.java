@@ -207,7 +207,7 @@ final class Containers {
                             .formatted(server.title(), Images.PULL));
         }
         ServerContainer container =
-                new ServerContainer(server.image(), console).withEnv(ImageServer.environment(seat));
+                new ServerContainer(server.image(), console).withEnv(server.environment(seat));
         for (String folder : List.of("data", "logs")) {
             container.mount(seat.home().resolve(folder) + ":" + ImageServer.HOME + "/" + folder);
         }

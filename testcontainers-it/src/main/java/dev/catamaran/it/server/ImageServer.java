@@ -16,8 +16,9 @@ import java.util.Optional;
  * of server can go on with it.
  *
  * @param image name of a local image, or of one that the engine can pull
+ * @param database settings of its external database; empty for the embedded one
  */
-public record ImageServer(String image) implements ServerKind {
+public record ImageServer(String image, Map<String, String> database) implements ServerKind {
 
     /** System property: the image that suites are to try. */
     public static final String PROPERTY = "server.image";
@@ -27,6 +28,21 @@ public record ImageServer(String image) implements ServerKind {
 
     public ImageServer {
         requireNonNull(image, "image is null");
+        database = Map.copyOf(database);
+    }
+
+    /** With the embedded database. */
+    public ImageServer(String image) {
+        this(image, Map.of());
+    }
+
+    /** The official image in the place of a server that {@link NacosServer#isAsReleased}. */
+    static ImageServer playing(NacosServer real, Seat seat) throws IOException {
+        return new ImageServer(
+                Images.official(real),
+                real.hasOnlyAnotherDatabase()
+                        ? ExternalDatabase.forImage(real, seat.home())
+                        : Map.of());
     }
 
     /** The image that this JVM was told to try. */
@@ -67,14 +83,16 @@ public record ImageServer(String image) implements ServerKind {
     }
 
     /** The names are those of the official image; others mean nothing to it. */
-    static Map<String, String> environment(Seat seat) {
+    Map<String, String> environment(Seat seat) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("MODE", seat.isStandalone() ? "standalone" : "cluster");
         all.put("NACOS_SERVERS", String.join(" ", seat.members()));
         all.put("PREFER_HOST_MODE", "ip");
         all.put("NACOS_SERVER_IP", Addresses.host(seat.address()));
         all.put("NACOS_APPLICATION_PORT", Integer.toString(Addresses.port(seat.address())));
-        all.put("EMBEDDED_STORAGE", "embedded");
+        if (database.isEmpty()) {
+            all.put("EMBEDDED_STORAGE", "embedded");
+        }
         all.put("JVM_XMS", "256m");
         all.put("JVM_XMX", "512m");
         all.put("JVM_XMN", "128m");
@@ -83,6 +101,8 @@ public record ImageServer(String image) implements ServerKind {
                 "JAVA_OPT",
                 "-Dnacos.naming.empty-service.auto-clean=false"
                         + " -Dnacos.naming.clean.empty-service.expired-time=3600000");
+        database.forEach(
+                (key, value) -> all.merge("JAVA_OPT", " -D" + key + "=" + value, String::concat));
         // wanted even where nobody logs in; any key will do
         all.put("NACOS_AUTH_ENABLE", "false");
         all.put("NACOS_AUTH_TOKEN", Base64.getEncoder().encodeToString(new byte[TOKEN_BYTES]));

@@ -48,17 +48,6 @@ public record NacosServer(
     /** Enough for the loads of these suites; a server takes about 200 MB more than its heap. */
     private static final int HEAP_MB = 256;
 
-    /** Stands for the external one that a cluster has in production; each server has its own. */
-    private static final Map<String, String> EXTERNAL_DATABASE =
-            Map.of(
-                    "spring.datasource.platform", "derby",
-                    "db.num", "1",
-                    "db.url.0", "jdbc:derby:memory:external",
-                    "db.user.0", "nacos",
-                    "db.password.0", "nacos",
-                    "db.pool.config.driverClassName", "org.apache.derby.jdbc.EmbeddedDriver",
-                    "db.pool.config.connectionTestQuery", "VALUES 1");
-
     /** What its serializers reach into; 2.4.1 takes no persistent instance without the last. */
     private static final List<String> OPENED =
             List.of(
@@ -166,7 +155,8 @@ public record NacosServer(
         if (!release().hasConfig()) {
             return alone;
         }
-        for (Map.Entry<String, String> one : EXTERNAL_DATABASE.entrySet()) {
+        for (Map.Entry<String, String> one :
+                ExternalDatabase.settings("memory:external").entrySet()) {
             alone = alone.setting(one.getKey(), one.getValue());
         }
         return alone;
@@ -217,9 +207,16 @@ public record NacosServer(
         return ClassPaths.here().of(release());
     }
 
-    /** Whether the official image can play it: a 2.x of which nothing was changed. */
+    /**
+     * Whether the official image can play it: a 2.x of which nothing was changed but, from 2.3 on,
+     * its database.
+     */
     boolean isAsReleased() {
-        return equals(of(version)) && !release().isSince3();
+        return (equals(of(version)) || hasOnlyAnotherDatabase()) && !release().isSince3();
+    }
+
+    boolean hasOnlyAnotherDatabase() {
+        return hasConfig() && equals(of(version).withExternalDatabase());
     }
 
     /** Its main class, compiled. */

@@ -18,6 +18,9 @@ public enum ServerMode {
      */
     public static final String PROPERTY = "catamaran.it.mode";
 
+    /** System property by which a suite says what holds unless {@link #PROPERTY} is given. */
+    public static final String PREFERRED = "catamaran.it.preferred-mode";
+
     /**
      * What this JVM was told; an image to try needs containers.
      *
@@ -27,7 +30,7 @@ public enum ServerMode {
         if (ImageServer.given().isPresent()) {
             return DOCKER;
         }
-        String text = System.getProperty(PROPERTY, "auto");
+        String text = System.getProperty(PROPERTY, System.getProperty(PREFERRED, "auto"));
         if (text.equals("auto")) {
             return Containers.whyNot().isEmpty() ? DOCKER : PROCESS;
         }

@@ -60,10 +60,17 @@ public enum ServerSource {
     RunningServer start(ServerKind kind, Seat seat, Map<String, String> environment, Path console)
             throws IOException {
         Files.createDirectories(console.getParent());
+        if (this == LOCAL_IMAGE
+                && kind instanceof NacosServer real
+                && !Images.official(real).startsWith(Images.OFFICIAL + ":")) {
+            System.err.printf(
+                    "NOT YOUR IMAGE: published jars play %s, since %s %s%n",
+                    real.title(),
+                    Images.official(real),
+                    real.isAsReleased() ? "is not there" : "cannot be set up as this suite needs");
+        }
         ServerKind started =
-                this == OFFICIAL_IMAGE
-                        ? new ImageServer(Images.official((NacosServer) kind))
-                        : kind;
+                this == OFFICIAL_IMAGE ? ImageServer.playing((NacosServer) kind, seat) : kind;
         started.prepare(seat);
         List<String> command = started.command(seat);
         return switch (this) {

@@ -36,6 +36,15 @@ class RealClientsIT {
     private static final String VERSIONS = "1.1.4,1.4.7,2.0.4,2.1.2,2.2.4,2.3.3,2.4.3,2.5.2,3.2.1";
     private static final Duration LONG = Duration.ofMinutes(2);
 
+    private static final List<Phase> WAY =
+            List.of(
+                    Phase.LEGACY,
+                    Phase.MIRRORING,
+                    Phase.JRAFT,
+                    Phase.MIRRORING,
+                    Phase.JRAFT,
+                    Phase.FINALIZED);
+
     @TempDir private Path folder;
 
     private final Map<NacosClient, Subscription> clients = new LinkedHashMap<>();
@@ -53,20 +62,12 @@ class RealClientsIT {
                     NacosClient client = NacosClient.connect(version, cluster.addresses(), folder);
                     clients.put(client, client.subscribe("everybody"));
                 }
-                everyoneRegisters("legacy");
-                writers.judge("legacy", clients.keySet());
-                writers.compareDigests(members);
-                for (Phase phase :
-                        List.of(Phase.MIRRORING, Phase.JRAFT, Phase.MIRRORING, Phase.JRAFT)) {
-                    OurCluster.climb(cluster.addresses(), phase);
+                for (Phase phase : WAY) {
+                    OurCluster.climb(members, phase);
+                    everyoneRegisters(phase.name());
+                    writers.judge(phase.name(), clients.keySet());
+                    writers.compareDigests(members);
                 }
-                everyoneRegisters("jraft");
-                writers.judge("jraft", clients.keySet());
-                writers.compareDigests(members);
-                OurCluster.climb(cluster.addresses(), Phase.FINALIZED);
-                everyoneRegisters("finalized");
-                writers.judge("finalized", clients.keySet());
-                writers.compareDigests(members);
             } finally {
                 for (NacosClient client : clients.keySet()) {
                     client.close();

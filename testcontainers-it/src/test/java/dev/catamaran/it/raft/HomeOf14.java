@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -59,15 +60,21 @@ public final class HomeOf14 {
         }
     }
 
-    /** Waits until all take the same member for the leader of the raft of 1.x. */
-    public static void awaitLeader(List<ServerNode> nodes) {
-        List<RaftSeat> seats = nodes.stream().map(RaftSeat::new).toList();
-        await("a leader of the raft of 1.x")
+    /** Waits until all take the same one of them for the leader of the raft of 1.x. */
+    public static ServerNode awaitLeader(List<ServerNode> nodes) {
+        return await("a leader of the raft of 1.x")
                 .atMost(SOON)
-                .until(
-                        () ->
-                                seats.stream().map(RaftSeat::leader).distinct().count() == 1
-                                        && seats.get(0).leader().isPresent());
+                .until(() -> leader(nodes), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static Optional<ServerNode> leader(List<ServerNode> nodes) {
+        List<String> named =
+                nodes.stream()
+                        .map(node -> new RaftSeat(node).leader().orElse(""))
+                        .distinct()
+                        .toList();
+        return nodes.stream().filter(node -> named.equals(List.of(node.address()))).findAny();
     }
 
     /**

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * for long; then ours with many instances. Nothing but a failure to serve at all fails here.
  */
 @InSuite(Suite.FIGURES)
-@Tag("full")
+@Tag("figures")
 class JRaftFiguresIT {
 
     private static final String GROUP = "naming_persistent_service_v2";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * holds up clients that go on writing, how far the copy is behind, how fast the first one is made.
  */
 @InSuite(Suite.FIGURES)
-@Tag("full")
+@Tag("figures")
 class MirrorFiguresIT {
 
     private static final int INSTANCES = Integer.getInteger("catamaran.it.instances", 100_000);

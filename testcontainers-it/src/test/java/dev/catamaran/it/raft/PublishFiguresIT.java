@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each of our rules, and by three real 2.0.4 servers that stay on that raft (docs/benchmarks.md).
  */
 @InSuite(Suite.FIGURES)
-@Tag("full")
+@Tag("figures")
 class PublishFiguresIT {
 
     private static final String REAL = "2.0.4";

@@ -79,7 +79,7 @@ class RaftPeersIT {
         try (Room room = new Room(version, real)) {
             room.start(room.seats);
             room.awaitLeader(room.seats);
-            room.startWriters();
+            room.startWriters(room.seats);
             room.letOursLead();
             for (int part = 0; part < 3; part++) {
                 room.leadFor(Duration.ofMinutes(MINUTES).dividedBy(3));
@@ -174,8 +174,8 @@ class RaftPeersIT {
             awaitLeader(seats);
         }
 
-        void startWriters() {
-            for (RaftSeat seat : seats) {
+        void startWriters(List<RaftSeat> through) {
+            for (RaftSeat seat : through) {
                 writers.add(RaftWriter.start(seat, makeService(seat), PAUSE));
             }
         }
@@ -214,9 +214,26 @@ class RaftPeersIT {
             }
         }
 
+        /**
+         * Under a real leader, which cannot read a lone percent sign that a real follower passes
+         * on.
+         */
         void write(Duration time) throws Exception {
-            startWriters();
-            await().pollDelay(time).atMost(time.plusSeconds(30)).until(() -> true);
+            startWriters(
+                    seats.stream()
+                            .map(
+                                    seat ->
+                                            isOurs(seat.address())
+                                                    ? seat
+                                                    : new RaftSeat(seat.node(), "plain"))
+                            .toList());
+            await("every client is served")
+                    .pollDelay(time)
+                    .atMost(ELECTED)
+                    .until(
+                            () ->
+                                    writers.stream()
+                                            .allMatch(writer -> writer.acknowledgements() > 0));
             stopWriters();
         }
 

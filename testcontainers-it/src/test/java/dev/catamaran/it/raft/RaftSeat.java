@@ -77,6 +77,9 @@ final class RaftSeat {
 
     /** Whether its raft holds a service, not only the list of its instances. */
     boolean knows(String service) throws IOException {
+        if (HomeOf14.hasLeft(node)) {
+            return node.api().get("/v1/ns/service", Map.of("serviceName", service)).isOk();
+        }
         NacosApi.Reply reply = node.api().get("/v1/ns/raft/datum", Map.of("keys", META + service));
         return reply.isOk() && reply.text().contains(META + service);
     }

@@ -46,7 +46,7 @@ class SwitchOf14IT {
                     cluster.nodes().stream().map(node -> new RaftSeat(node, "plain")).toList();
             RaftSeat member = seats.get(2);
             cluster.start();
-            awaitHttpRaft(seats);
+            HomeOf14.awaitLeader(cluster.nodes());
             List<RaftWriter> writers = new ArrayList<>();
             for (RaftSeat seat : seats) {
                 writers.add(RaftWriter.start(seat, make(seat, seats), PAUSE));
@@ -82,15 +82,6 @@ class SwitchOf14IT {
             }
             assertThat(seats).as("the raft of ours").noneMatch(SwitchOf14IT::hasLeft);
         }
-    }
-
-    private static void awaitHttpRaft(List<RaftSeat> seats) {
-        await("a leader of the raft of 1.x")
-                .atMost(SOON)
-                .until(
-                        () ->
-                                seats.stream().map(RaftSeat::leader).distinct().count() == 1
-                                        && seats.get(0).leader().isPresent());
     }
 
     /** A service that every member knows; one that could not be stored once never is. */

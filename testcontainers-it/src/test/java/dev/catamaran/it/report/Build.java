@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -20,6 +21,18 @@ final class Build {
 
     private static final List<String> PACKED = List.of("compat-server", "migration-tool");
 
+    /** Read before any test can set a property. */
+    private static final String OPTIONS =
+            System.getProperties().stringPropertyNames().stream()
+                    .filter(name -> name.matches("server\\.(image|address)|catamaran\\.it\\..+"))
+                    .filter(
+                            name ->
+                                    !name.matches(
+                                            ".*\\.(report|resume|cache|pull|only|preferred-mode)"))
+                    .sorted()
+                    .map(name -> " -D" + name + "=" + System.getProperty(name))
+                    .collect(Collectors.joining());
+
     /** Made when it is first asked for: the classes do not change while tests run. */
     private static final class Here {
         private static final Pages PAGES = make();
@@ -32,12 +45,18 @@ final class Build {
         return Here.PAGES;
     }
 
+    /** What this run was told that makes a test another one; mostly empty. */
+    static String options() {
+        return OPTIONS;
+    }
+
     private static Pages make() {
         Path root = Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath();
         try {
             return new Pages(
                     Path.of(System.getProperty(FOLDER, "target/compatibility")).toAbsolutePath(),
-                    fingerprint(root));
+                    fingerprint(root),
+                    PassedBefore.spansBuilds());
         } catch (IOException e) {
             throw new UncheckedIOException("no fingerprint of this build", e);
         }

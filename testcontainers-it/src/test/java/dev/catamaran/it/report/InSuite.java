@@ -11,7 +11,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(PassedBefore.class)
+@ExtendWith({PassedBefore.class, PreferredMode.class})
 public @interface InSuite {
     Suite value();
+
+    /** Whether its servers run in containers where there is Docker; else they are processes. */
+    boolean containers() default false;
 }

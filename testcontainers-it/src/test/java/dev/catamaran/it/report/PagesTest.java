@@ -31,10 +31,10 @@ class PagesTest {
                                         Trial.Result.PASSED,
                                         "nacos 2.0.4 as 1.4.2"),
                                 trial("b", Suite.HANDOVER, Trial.Result.FAILED, "nacos 2.0.4"),
-                                trial("c", Suite.HANDOVER, Trial.Result.PASSED, "client 2.10.1"),
-                                trial("d", Suite.FAULTS, Trial.Result.PASSED, "catamaran")));
+                                trial("c", Suite.HANDOVER, Trial.Result.PASSED, "home of 1.4.2"),
+                                trial("d", Suite.FAULTS, Trial.Result.PASSED, "client 2.0.4")));
 
-        assertThat(matrix.columns()).containsExactly(Matrix.OURS_ALONE, "2.0.4", "2.10.1");
+        assertThat(matrix.columns()).containsExactly(Matrix.OURS_ALONE, "2.0.4", "home of 1.4.2");
         assertThat(matrix.cell(Suite.HANDOVER, "2.0.4").result()).isEqualTo(Trial.Result.FAILED);
         assertThat(matrix.cell(Suite.HANDOVER, "2.0.4").text()).isEqualTo("1 failed, 1 passed");
         assertThat(matrix.cell(Suite.HANDOVER, Matrix.OURS_ALONE).isEmpty()).isTrue();
@@ -50,9 +50,9 @@ class PagesTest {
 
     @Test
     void theNewestResultOfATestCountsAndThatOfAnotherBuildDoesNot() throws IOException {
-        Pages old = new Pages(folder, "old");
+        Pages old = new Pages(folder, "old", false);
         old.add(trial("gone", Suite.FAULTS, Trial.Result.PASSED, "nacos 2.0.4"));
-        Pages pages = new Pages(folder, "new");
+        Pages pages = new Pages(folder, "new", false);
         assertThat(pages.find("gone")).isEmpty();
 
         pages.add(trial("new", "kept", Trial.Result.FAILED));
@@ -64,8 +64,21 @@ class PagesTest {
     }
 
     @Test
+    void aSkipHidesNoFailureAndOtherBuildsCountOnlyOpenly() throws IOException {
+        Pages pages = new Pages(folder, "new", true);
+        pages.add(trial("old", "a", Trial.Result.PASSED));
+        pages.add(trial("new", "b", Trial.Result.FAILED));
+        pages.add(trial("new", "b", Trial.Result.NOT_RUN));
+
+        assertThat(pages.summary())
+                .startsWith("2 tests: 1 passed, 1 failed, 0 not run, on 2 builds")
+                .containsPattern("faults +1 failed, 1 passed")
+                .containsPattern("handover +not in this run");
+    }
+
+    @Test
     void thePageSaysWhyAndLetsNothingOfATestBecomeMarkup() throws IOException {
-        Pages pages = new Pages(folder, "new");
+        Pages pages = new Pages(folder, "new", false);
         pages.add(trial("new", "<b>", Trial.Result.NOT_RUN));
 
         String html = Files.readString(folder.resolve("index.html"));
@@ -84,7 +97,7 @@ class PagesTest {
             Trial trial = trial("new", "test" + i, Trial.Result.PASSED);
             runs.add(
                     () -> {
-                        Pages pages = new Pages(folder, "new");
+                        Pages pages = new Pages(folder, "new", false);
                         pages.add(trial);
                         return pages.summary();
                     });

@@ -4,7 +4,10 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** With {@code -Dcatamaran.it.resume=true}, skips what has passed before on the same build. */
+/**
+ * With {@code -Dcatamaran.it.resume=true}, skips what has passed before on the same build with the
+ * same options; with {@code any}, on any build.
+ */
 final class PassedBefore implements ExecutionCondition {
 
     /** System property. */
@@ -13,17 +16,25 @@ final class PassedBefore implements ExecutionCondition {
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         if (isToBeKept(context.getUniqueId())) {
-            return ConditionEvaluationResult.disabled("passed before on this build");
+            return ConditionEvaluationResult.disabled("passed before");
         }
-        return ConditionEvaluationResult.enabled("has not passed yet on this build");
+        return ConditionEvaluationResult.enabled("has not passed yet");
     }
 
     /** Whether what is known of a test stays as it is. */
     static boolean isToBeKept(String id) {
-        return Boolean.getBoolean(RESUME)
+        // what stands behind a given name or address may have changed
+        boolean isGiven = Build.options().matches(".*-D(server\\.|catamaran\\.it\\.repository).*");
+        return !isGiven
+                && (Boolean.getBoolean(RESUME) || spansBuilds())
                 && Build.pages()
-                        .find(id)
+                        .find(id + Build.options())
                         .filter(trial -> trial.result() == Trial.Result.PASSED)
                         .isPresent();
+    }
+
+    /** Whether the results of other builds are kept. */
+    static boolean spansBuilds() {
+        return System.getProperty(RESUME, "").equals("any");
     }
 }

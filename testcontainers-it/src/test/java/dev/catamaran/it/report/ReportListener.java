@@ -82,9 +82,9 @@ public final class ReportListener implements TestExecutionListener {
         hasReported = true;
         Trial trial =
                 new Trial(
-                        test.getUniqueId(),
+                        test.getUniqueId() + Build.options(),
                         suite.get(),
-                        name(test),
+                        name(test) + Build.options(),
                         result,
                         seconds,
                         withoutFolders(because),

@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * writes in the same run. Prints its figures; {@code -Dcatamaran.it.services=N} for more services.
  */
 @InSuite(Suite.FIGURES)
-@Tag("full")
+@Tag("figures")
 class CarryRateIT {
 
     private static final int SERVICES = Integer.getInteger("catamaran.it.services", 300);

@@ -1,5 +1,6 @@
 package dev.catamaran.it.roll;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.raft.HomeOf14;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.springframework.util.FileSystemUtils;
 
 /** Plays one plan, while clients write, and judges after each step. */
 final class RollRun implements AutoCloseable {
@@ -27,6 +29,8 @@ final class RollRun implements AutoCloseable {
     private static final Duration UP = Duration.ofMinutes(10);
 
     private static final Duration HALT = Duration.ofSeconds(10);
+
+    private static final String RECORDS = "data/naming";
 
     private final RollPlan plan;
     private final NacosServer first;
@@ -42,7 +46,9 @@ final class RollRun implements AutoCloseable {
     }
 
     static void play(RollPlan plan, Path folder) throws Exception {
-        System.out.println(plan.text());
+        System.out.printf(
+                "%s, again by -Dcatamaran.it.seed=%d%n%s%n",
+                plan.route(), plan.seed(), plan.text());
         Witness.seed(plan.seed());
         try (RollRun run = new RollRun(plan)) {
             run.play(folder);
@@ -54,9 +60,19 @@ final class RollRun implements AutoCloseable {
             writers.judge("the beginning of " + plan.text());
             for (RollStep step : plan.steps()) {
                 System.out.printf("%tT %s%n", System.currentTimeMillis(), step.line());
-                take(step);
+                if (plan.route() == Route.UP_FROM_14 && step instanceof RollStep.Ours) {
+                    // real 1.4 servers lose what they acknowledge just after one has gone (baseline
+                    // 3b)
+                    writers.holding(
+                            () -> {
+                                take(step);
+                                cluster.awaitUp();
+                            });
+                } else {
+                    take(step);
+                }
                 writers.judge("\"" + step.line() + "\" of " + plan.text());
-                if (step instanceof RollStep.Move) {
+                if (step instanceof RollStep.Move || (!plan.route().isFrom1x() && allAreOurs())) {
                     writers.compareDigests(cluster.addresses());
                 }
             }
@@ -73,7 +89,7 @@ final class RollRun implements AutoCloseable {
             services.add("written-" + plan.seed() + "-" + i);
         }
         if (plan.route().isFrom1x()) {
-            HomeOf14.awaitLeader(cluster.nodes());
+            awaitStoreOf1x();
             services.replaceAll(name -> HomeOf14.known(name, cluster.nodes()));
         } else {
             cluster.awaitUp();
@@ -84,7 +100,22 @@ final class RollRun implements AutoCloseable {
         return Writers.start(cluster.addresses(), services, plan.clients(), plan.seed(), folder);
     }
 
-    private void take(RollStep step) throws Exception {
+    private void awaitStoreOf1x() throws IOException {
+        if (plan.route() != Route.UP_FROM_14) {
+            HomeOf14.awaitLeader(cluster.nodes());
+            return;
+        }
+        cluster.awaitUp();
+        await("the switch of 1.4")
+                .atMost(UP)
+                .until(() -> cluster.nodes().stream().allMatch(HomeOf14::hasLeft));
+    }
+
+    private boolean allAreOurs() {
+        return cluster.nodes().stream().allMatch(node -> node.kind() instanceof CatamaranServer);
+    }
+
+    private void take(RollStep step) throws IOException {
         if (step instanceof RollStep.Begin) {
             return;
         }
@@ -155,15 +186,29 @@ final class RollRun implements AutoCloseable {
         node.awaitUp(UP);
     }
 
+    /** As docs/runbooks/back-to-1x.md has it. */
     private void turnBack() throws IOException {
-        cluster.stop();
+        ServerNode leader = HomeOf14.awaitLeader(cluster.nodes());
+        List<ServerNode> followers =
+                cluster.nodes().stream().filter(node -> node != leader).toList();
+        followers.get(0).stop();
+        // the other two go on acknowledging, so this home falls behind
+        await().pollDelay(HALT).atMost(UP).until(() -> true);
+        assertThat(HomeOf14.awaitLeader(List.of(leader, followers.get(1)))).isSameAs(leader);
+        followers.get(1).stop();
+        leader.stop();
+        for (ServerNode node : followers) {
+            Files.move(node.home().resolve(RECORDS), node.home().resolve("naming-before"));
+            FileSystemUtils.copyRecursively(
+                    leader.home().resolve(RECORDS), node.home().resolve(RECORDS));
+        }
         // with a member that never comes 1.4 servers stay on the raft of 1.x
         List<String> listed = new ArrayList<>(cluster.addresses());
         listed.add("127.0.0.1:9");
         cluster.list(listed);
         for (ServerNode node : cluster.nodes()) {
             HomeOf14.leaveOutWhat14HasNot(node.home());
-            // as docs/runbooks/new-attempt.md says: their RocksDB reads no logs of ours
+            // their RocksDB reads no logs of ours
             Files.move(node.home().resolve("data/protocol/raft"), node.home().resolve("groups"));
             node.become(first);
             node.start();

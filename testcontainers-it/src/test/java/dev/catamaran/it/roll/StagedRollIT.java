@@ -3,14 +3,15 @@ package dev.catamaran.it.roll;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plans from seeds, played on live servers. {@code -Dcatamaran.it.seed=17} plays that one in place
- * of those that stand here.
+ * Plans from seeds, played on live servers. {@code -Dcatamaran.it.seed=17} plays that one on each
+ * route, in place of those that stand here.
  */
 @Tag("full")
 class StagedRollIT {
@@ -18,28 +19,59 @@ class StagedRollIT {
     @TempDir private Path folder;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 4})
+    @MethodSource("from1x")
     @InSuite(Suite.STAGED_ROLL)
     void realServersOf1xBecomeOursAndThenRealOnesOf2x(long seed) throws Exception {
         play(Route.UP_FROM_1X, seed);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 5})
+    @MethodSource("from14")
     @InSuite(Suite.STAGED_ROLL)
+    void aRunningClusterOf14BecomesOursAndThenOneOf2x(long seed) throws Exception {
+        play(Route.UP_FROM_14, seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("through2x")
+    @InSuite(value = Suite.STAGED_ROLL, containers = true)
     void oursJoinRealServersAndLaterOnesTakeAllSeats(long seed) throws Exception {
         play(Route.THROUGH_2X, seed);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("upAndBack")
     @InSuite(Suite.EMERGENCY_DOWNGRADE)
     void afterTheWayBackTheOldServersHaveEverything(long seed) throws Exception {
         play(Route.UP_AND_BACK, seed);
     }
 
+    /** Seed 36 keeps all homes. */
+    static LongStream from1x() {
+        return seeds(1, 36);
+    }
+
+    /** All homes are kept. */
+    static LongStream from14() {
+        return seeds(49);
+    }
+
+    /** By 5 and 44 ours take all seats; 44 keeps all homes. */
+    static LongStream through2x() {
+        return seeds(1, 5, 6, 44);
+    }
+
+    static LongStream upAndBack() {
+        return seeds(1, 2);
+    }
+
+    private static LongStream seeds(long... usual) {
+        String given = System.getProperty("catamaran.it.seed");
+        return given == null ? LongStream.of(usual) : LongStream.of(Long.parseLong(given));
+    }
+
     private void play(Route route, long seed) throws Exception {
-        long chosen = Long.getLong("catamaran.it.seed", seed);
-        RollRun.play(RollPlanner.draw(route, chosen), folder);
+
+        RollRun.play(RollPlanner.draw(route, seed), folder);
     }
 }

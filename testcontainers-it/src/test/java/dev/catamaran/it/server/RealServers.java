@@ -20,10 +20,11 @@ public final class RealServers {
     /** The server of this version; aborts the test where it cannot be had or is not wanted. */
     public static NacosServer nacos(String version) throws IOException {
         String only = System.getProperty(ONLY, "");
-        Assumptions.assumeTrue(
-                only.isEmpty() || List.of(only.split(",")).contains(version),
-                () -> version + " is not among -D" + ONLY + "=" + only);
         NacosServer server = NacosServer.of(version);
+        if (!only.isEmpty() && !List.of(only.split(",")).contains(version)) {
+            Witness.part(server.title());
+            Assumptions.abort(version + " is not among -D" + ONLY + "=" + only);
+        }
         demand(server);
         return server;
     }
@@ -38,7 +39,8 @@ public final class RealServers {
             return;
         }
         String text = "no containers on this machine: " + whyNot.get();
-        if (Boolean.getBoolean(REQUIRED)) {
+        // whoever names an image wants a verdict on it
+        if (Boolean.getBoolean(REQUIRED) || ImageServer.given().isPresent()) {
             throw new IOException(text);
         }
         System.err.println("NOT RUN, " + text);

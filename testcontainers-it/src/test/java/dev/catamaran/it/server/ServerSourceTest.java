@@ -31,6 +31,14 @@ class ServerSourceTest {
     }
 
     @Test
+    void from23OnItCanHaveAnExternalDatabaseAndSoStandBesideOurs() {
+        assertThat(
+                        ServerSource.inContainer(
+                                NacosServer.of("2.3.2").withExternalDatabase(), image -> true))
+                .isEqualTo(ServerSource.OFFICIAL_IMAGE);
+    }
+
+    @Test
     void aServerOnLoopbackIsAProcess() {
         assertThat(ServerSource.of(PLAIN, "127.0.0.2:8848")).isEqualTo(ServerSource.PROCESS);
     }

@@ -32,6 +32,9 @@ final class SeatWriter {
     /** A seat without a server refuses everything; its client need not ask so often. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
+    /** From so many instances on, as many go as come: 1.x writes the whole list each time. */
+    private static final int MANY = 40;
+
     private final NacosApi seat;
     private final String address;
     private final ServiceKey service;
@@ -43,10 +46,12 @@ final class SeatWriter {
     private final Map<InstanceKey, Long> known = new HashMap<>();
 
     private final List<InstanceKey> open = new ArrayList<>();
+
     private final List<InstanceKey> records = new ArrayList<>();
     private long operations;
     private volatile int acknowledged;
     private volatile boolean ends;
+    private volatile String lastAnswer = "none yet";
 
     SeatWriter(String address, String service, History history, long seed) {
         this.address = address;
@@ -83,7 +88,7 @@ final class SeatWriter {
             return true;
         }
         InstanceKey record =
-                open.isEmpty() || random.nextInt(2) == 0
+                open.isEmpty() || random.nextInt(open.size() < MANY ? 2 : 3) == 0
                         ? made()
                         : open.get(random.nextInt(open.size()));
         long last = known.getOrDefault(record, 0L);
@@ -103,6 +108,7 @@ final class SeatWriter {
                         System.nanoTime(),
                         outcome));
         boolean done = outcome == Outcome.ACKNOWLEDGED;
+
         if (!done || removes) {
             open.remove(record);
         } else {
@@ -114,7 +120,10 @@ final class SeatWriter {
 
     private InstanceKey made() {
         int number = records.size();
-        String ip = "10.%d.%d.%d".formatted(number / 62_500, number / 250 % 250, 1 + number % 250);
+        // set aside for tests (RFC 2544): health checks knock at nobody's machine
+        String ip =
+                "198.%d.%d.%d"
+                        .formatted(18 + number / 62_500, number / 250 % 250, 1 + number % 250);
         InstanceKey record = new InstanceKey(service, ip, 80, "");
         records.add(record);
         open.add(record);
@@ -139,24 +148,36 @@ final class SeatWriter {
                         "{\"version\":\"" + version + "\"}");
         try {
             NacosApi.Reply reply = seat.send(method, PATH, parameters);
+            lastAnswer = reply.toString();
             return reply.isOk() && reply.text().equals("ok")
                     ? Outcome.ACKNOWLEDGED
                     : Outcome.UNKNOWN;
         } catch (IOException e) {
+            lastAnswer = e.toString();
             return Outcome.UNKNOWN;
         }
     }
 
     /** What the member of another client shows of the records of this one. */
-    FinalView shownBy(SeatWriter other) throws IOException {
+    JsonNode listedBy(SeatWriter other) throws IOException {
         NacosApi.Reply reply =
                 other.seat.get(PATH + "/list", Map.of("serviceName", service.name()));
         if (!reply.isOk()) {
             throw new IOException(other.address + " answered " + reply);
         }
+        return JsonMapper.shared().readTree(reply.text()).path("hosts");
+    }
+
+    /** The same for the history checker. */
+    FinalView view(SeatWriter other, JsonNode hosts) {
         Map<InstanceKey, List<Value>> seen = new HashMap<>();
-        for (JsonNode host : JsonMapper.shared().readTree(reply.text()).path("hosts")) {
-            InstanceKey record = new InstanceKey(service, host.path("ip").asString(""), 80, "");
+        for (JsonNode host : hosts) {
+            InstanceKey record =
+                    new InstanceKey(
+                            service,
+                            host.path("ip").asString(""),
+                            host.path("port").asInt(0),
+                            host.path("clusterName").asString(""));
             seen.computeIfAbsent(record, key -> new ArrayList<>()).add(value(host));
         }
         return new FinalView(service.name() + " at " + other.address, System.nanoTime(), seen);
@@ -165,7 +186,10 @@ final class SeatWriter {
     /** A state as it was written whole, or what is wrong with it. */
     private static Value value(JsonNode host) {
         long version = host.path("metadata").path("version").asLong(-1);
-        return version > 0 && host.path("weight").asDouble(-1) == version
+        return version > 0
+                        && host.path("weight").asDouble(-1) == version
+                        && host.path("enabled").asBoolean(false)
+                        && !host.path("ephemeral").asBoolean(true)
                 ? Value.version(version)
                 : new Value.Foreign(host.toString());
     }
@@ -173,8 +197,12 @@ final class SeatWriter {
     /** Ends after what it is doing, and removes what is there of its own. */
     synchronized void removeOwn() {
         ends = true;
-        for (InstanceKey record : open) {
-            send("DELETE", record, 1);
+        try {
+            // only what is listed: a server of 2.0 stops its group at the removal of what is not
+            // there
+            view(this, listedBy(this)).seen().keySet().forEach(record -> send("DELETE", record, 1));
+        } catch (IOException e) {
+            System.err.println("NOT REMOVED, the instances of " + service() + ": " + e);
         }
     }
 
@@ -182,5 +210,10 @@ final class SeatWriter {
     synchronized void end() {
         ends = true;
         seat.close();
+    }
+
+    @Override
+    public String toString() {
+        return address + " (last answer: " + lastAnswer + ")";
     }
 }

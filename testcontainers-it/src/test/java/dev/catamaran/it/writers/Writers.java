@@ -10,13 +10,17 @@ import dev.catamaran.history.History;
 import dev.catamaran.history.HistoryChecker;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
+import dev.catamaran.registry.digest.Digest;
+import dev.catamaran.registry.records.ServiceKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A client at each member that writes all the time, and published clients that read. What all of
@@ -24,15 +28,20 @@ import java.util.TreeSet;
  */
 public final class Writers implements AutoCloseable {
 
-    /** The clients of a seat are served again, and all copies are alike, within this. */
-    private static final Duration SETTLED = Duration.ofMinutes(5);
-
     /** Acknowledged changes of each client without which nothing was shown. */
     private static final int SOME = 5;
 
     private final History history = new History();
     private final List<SeatWriter> writers = new ArrayList<>();
     private final List<NacosClient> clients = new ArrayList<>();
+
+    /** The clients of a seat are served again, and all copies are alike, within this. */
+    private Duration settled = Duration.ofMinutes(5);
+
+    /** What is done while nobody writes. */
+    public interface Interlude {
+        void run() throws IOException;
+    }
 
     private Writers() {}
 
@@ -66,6 +75,11 @@ public final class Writers implements AutoCloseable {
         return all;
     }
 
+    /** Gives members less time to settle, where nothing is done to them. */
+    void within(Duration limit) {
+        settled = limit;
+    }
+
     /** Every client is served, and every member has what was acknowledged. */
     public void judge(String when) {
         judge(when, clients);
@@ -75,20 +89,20 @@ public final class Writers implements AutoCloseable {
     public void judge(String when, Iterable<NacosClient> readers) {
         List<Integer> before = writers.stream().map(SeatWriter::acknowledged).toList();
         await("every client is served after " + when)
-                .atMost(SETTLED)
-                .until(
+                .atMost(settled)
+                .untilAsserted(
                         () -> {
-                            boolean all = true;
                             for (int i = 0; i < writers.size(); i++) {
-                                all &= writers.get(i).acknowledged() >= before.get(i) + SOME;
+                                assertThat(writers.get(i).acknowledged())
+                                        .as("changes through %s", writers.get(i))
+                                        .isGreaterThanOrEqualTo(before.get(i) + SOME);
                             }
-                            return all;
                         });
         for (SeatWriter writer : writers) {
             // no change of this service is under way while its lock is held
             synchronized (writer) {
                 await("all members and clients have " + writer.service() + " after " + when)
-                        .atMost(SETTLED)
+                        .atMost(settled)
                         .ignoreExceptions()
                         .untilAsserted(() -> assertWhole(writer, readers));
             }
@@ -96,11 +110,16 @@ public final class Writers implements AutoCloseable {
     }
 
     /** All writers wait while the digests of these members of ours are compared. */
-    public void compareDigests(List<String> members) {
-        holding(0, () -> Digests.assertEqual(members));
+    public void compareDigests(List<String> members) throws IOException {
+        holding(() -> Digests.assertEqual(members));
     }
 
-    private void holding(int from, Runnable look) {
+    /** All writers wait meanwhile. */
+    public void holding(Interlude look) throws IOException {
+        holding(0, look);
+    }
+
+    private void holding(int from, Interlude look) throws IOException {
         if (from == writers.size()) {
             look.run();
             return;
@@ -113,8 +132,11 @@ public final class Writers implements AutoCloseable {
     private void assertWhole(SeatWriter writer, Iterable<NacosClient> readers) throws IOException {
         List<Call> calls = history.calls();
         List<FinalView> views = new ArrayList<>();
+        Set<Digest> digests = new HashSet<>();
         for (SeatWriter other : writers) {
-            views.add(writer.shownBy(other));
+            JsonNode hosts = writer.listedBy(other);
+            views.add(writer.view(other, hosts));
+            digests.add(Digests.ofListed(ServiceKey.of("", "", writer.service()), hosts));
         }
         List<Call> own =
                 calls.stream()
@@ -128,12 +150,13 @@ public final class Writers implements AutoCloseable {
                                 .toList();
         assertThat(wrong).isEmpty();
         assertThat(views.stream().map(FinalView::seen).distinct()).as("equal copies").hasSize(1);
+        assertThat(digests).as("one digest").hasSize(1);
         Set<String> shown = new TreeSet<>();
         views.get(0).seen().keySet().forEach(record -> shown.add(record.address()));
         for (NacosClient client : readers) {
-            Set<String> found = new TreeSet<>();
+            List<String> found = new ArrayList<>();
             client.find(writer.service()).forEach(one -> found.add(one.split(" ", 2)[0]));
-            assertThat(found).as("%s", client).isEqualTo(shown);
+            assertThat(found).as("%s", client).containsExactlyInAnyOrderElementsOf(shown);
         }
     }
 

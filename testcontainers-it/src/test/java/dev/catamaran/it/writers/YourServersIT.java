@@ -1,10 +1,13 @@
 package dev.catamaran.it.writers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.ImageServer;
+import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ReleaseImage;
@@ -16,8 +19,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * For servers that somebody else has built: those of {@code -Dserver.image} or those that run at
  * {@code -Dserver.address}. With neither, published ones show that the suite itself works.
  */
-@InSuite(Suite.YOUR_SERVERS)
+@InSuite(value = Suite.YOUR_SERVERS, containers = true)
 @Tag("full")
 class YourServersIT {
 
@@ -37,23 +42,50 @@ class YourServersIT {
     private static final List<String> CLIENTS = List.of("1.4.7", "2.2.4", "2.5.2");
     private static final Duration UP = Duration.ofMinutes(10);
 
-    private final long seed = new Random().nextInt(1_000_000);
+    private final long seed = Long.getLong("catamaran.it.seed", new Random().nextInt(1_000_000));
+
+    private final String given = System.getProperty(ADDRESS, "");
 
     @TempDir private Path folder;
 
-    @Test
-    void whatOneMemberAcknowledgesAllMembersAndClientsHave() throws Exception {
-        String given = System.getProperty(ADDRESS, "");
+    @BeforeEach
+    void nameThem() {
+        ImageServer.given().ifPresent(image -> Witness.part(image.title()));
         if (!given.isEmpty()) {
             Witness.part("servers at " + given);
             Witness.way("address");
-            write(List.of(given.split(",", -1)));
+        }
+    }
+
+    @Test
+    void whatOneMemberAcknowledgesAllMembersAndClientsHave() throws Exception {
+
+        if (!given.isEmpty()) {
+            List<String> members = List.of(given.strip().split("\\s*,\\s*", -1));
+            members.forEach(YourServersIT::assertAnswers);
+            write(members);
             return;
         }
         try (ServerCluster cluster = cluster()) {
             cluster.start();
             cluster.awaitUp();
             write(cluster.addresses());
+        }
+    }
+
+    private static void assertAnswers(String member) {
+        assertThat(member)
+                .as("-D%s takes HOST:PORT,HOST:PORT,...", ADDRESS)
+                .matches("[\\w.-]+:\\d{1,5}");
+        try (NacosApi api = new NacosApi(member)) {
+            NacosApi.Reply reply =
+                    api.get("/v1/ns/service/list", Map.of("pageNo", "1", "pageSize", "1"));
+            assertThat(reply.isOk())
+                    .as("%s must serve the v1 API without a login, and answers %s", member, reply)
+                    .isTrue();
+        } catch (IOException e) {
+            throw new AssertionError(
+                    member + " does not answer (" + e + "): start it, or correct -D" + ADDRESS, e);
         }
     }
 
@@ -81,8 +113,7 @@ class YourServersIT {
     /** Wants control over the servers, so not for those that run already. */
     @Test
     void nothingThatWasAcknowledgedIsLostWhicheverMemberIsKilled() throws Exception {
-        Assumptions.assumeTrue(
-                System.getProperty(ADDRESS, "").isEmpty(), "servers that run are not killed");
+        Assumptions.assumeTrue(given.isEmpty(), "servers that run are not killed");
         Witness.seed(seed);
         try (ServerCluster cluster = cluster()) {
             cluster.start();

@@ -23,6 +23,9 @@ public class ImageEntry {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolve("bin/java.options"));
         command.add("-Xmx" + told.getOrDefault("JVM_XMX", "512m"));
+        if (told.containsKey("JAVA_OPT")) {
+            command.addAll(List.of(told.get("JAVA_OPT").trim().split("\\s+")));
+        }
         command.add("-Dnacos.standalone=" + standalone);
         command.add("-Dserver.port=" + told.getOrDefault("NACOS_APPLICATION_PORT", "8848"));
         if (told.containsKey("NACOS_SERVER_IP")) {

@@ -22,6 +22,11 @@ final class OpenedDatabase {
 
     private OpenedDatabase() {}
 
+    /** Makes the database of the first argument with the tables in the file of the second. */
+    public static void main(String[] args) throws IOException, SQLException {
+        fill(args[0], Paths.get(args[1]));
+    }
+
     static void open() throws IOException, SQLException {
         String home = System.getProperty("nacos.home");
         Path tables = Paths.get(home, "conf", "derby-schema.sql");
@@ -32,7 +37,7 @@ final class OpenedDatabase {
                 System.err.println("The database was not opened beforehand: " + e.getMessage());
             }
         } else if (Files.exists(tables)) {
-            fill(new String(Files.readAllBytes(tables), StandardCharsets.UTF_8));
+            fill("memory:external", tables);
         }
     }
 
@@ -40,8 +45,9 @@ final class OpenedDatabase {
         return DriverManager.getConnection("jdbc:derby:" + database + ";create=true", USER, USER);
     }
 
-    private static void fill(String tables) throws SQLException {
-        try (Connection connection = connect("memory:external");
+    private static void fill(String database, Path schema) throws IOException, SQLException {
+        String tables = new String(Files.readAllBytes(schema), StandardCharsets.UTF_8);
+        try (Connection connection = connect(database);
                 Statement statement = connection.createStatement()) {
             for (String one : tables.replaceAll(COMMENT, "").split(";")) {
                 execute(statement, one);
