@@ -22,9 +22,11 @@ import java.util.concurrent.Callable;
 final class InstancesState implements RegistryGroupState {
 
     private final JRaftRegistry registry;
+    private final InstanceWatches watches;
 
     InstancesState(JRaftRegistry registry) {
         this.registry = requireNonNull(registry, "registry is null");
+        this.watches = registry.watches();
     }
 
     /** Why the group takes no such instance; empty when it does. */
@@ -93,17 +95,24 @@ final class InstancesState implements RegistryGroupState {
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
         byte[] data = Payloads.data(request);
         switch (request.getOperation()) {
-            case GroupPayloads.ADD ->
-                    registry.putInstance(Payloads.read(GroupPayloads.decodeInstance(data)));
+            case GroupPayloads.ADD -> {
+                InstanceRecord instance = Payloads.read(GroupPayloads.decodeInstance(data));
+                registry.putInstance(instance);
+                watches.applied(address(instance.key()), data, before -> Optional.of(instance));
+            }
             case GroupPayloads.CHANGE -> {
                 InstanceRecord instance = Payloads.read(GroupPayloads.decodeInstance(data));
                 if (registry.instanceAt(address(instance.key())).isPresent()) {
                     registry.putInstance(instance);
                 }
+                watches.applied(
+                        address(instance.key()), data, before -> before.map(old -> instance));
             }
-            case GroupPayloads.DELETE ->
-                    registry.deleteInstance(
-                            Payloads.read(GroupPayloads.decodeInstanceRemoval(data)));
+            case GroupPayloads.DELETE -> {
+                InstanceAddress address = Payloads.read(GroupPayloads.decodeInstanceRemoval(data));
+                registry.deleteInstance(address);
+                watches.applied(address, data, before -> Optional.empty());
+            }
             default -> throw Payloads.unknownOperation(request);
         }
         return "";
@@ -185,5 +194,6 @@ final class InstancesState implements RegistryGroupState {
     public void load(SnapshotFile file) throws IOException {
         byte[] body = Payloads.unpack(file);
         registry.loadInstances(Payloads.loaded(SnapshotBodies.decodeInstances(body)));
+        watches.loaded();
     }
 }

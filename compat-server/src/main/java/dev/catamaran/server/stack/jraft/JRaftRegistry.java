@@ -45,6 +45,8 @@ final class JRaftRegistry {
     /** Services that have metadata of their own, as opposed to implied ones. */
     private final Set<ServiceKey> explicit = new HashSet<>();
 
+    private final InstanceWatches watches = new InstanceWatches();
+
     private volatile RegistryTable table = RegistryTable.EMPTY;
     private volatile OverrideTable overrides = OverrideTable.EMPTY;
     private volatile Supplier<ServerVersion> oldestPeer = () -> ServerVersion.NEWEST;
@@ -60,6 +62,10 @@ final class JRaftRegistry {
     /** What clients are answered. */
     RegistryTable shown() {
         return shown;
+    }
+
+    InstanceWatches watches() {
+        return watches;
     }
 
     OverrideTable overrides() {

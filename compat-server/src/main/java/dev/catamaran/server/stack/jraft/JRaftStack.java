@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +51,9 @@ final class JRaftStack implements RegistryStack {
     /** Longest look for a service before an instance of it is registered. */
     private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(2);
 
+    /** Between two looks at an instance whose health was written under a real leader. */
+    private static final long LOOK_PAUSE_MS = 500;
+
     /** How long a member may take until its copy is loaded; only a status depends on it. */
     private static final Duration LOAD_TIMEOUT = Duration.ofDays(1);
 
@@ -60,6 +64,7 @@ final class JRaftStack implements RegistryStack {
     private final WriteCarrier carrier;
     private final OverrideWrites settings;
     private final ServiceRemoval removal;
+    private final HealthWrites health;
     private final LatelyPut lately = new LatelyPut(System::nanoTime);
 
     JRaftStack(
@@ -69,6 +74,11 @@ final class JRaftStack implements RegistryStack {
         this.carrier = new WriteCarrier(self, groups);
         this.settings = new OverrideWrites(registry, carrier::send);
         this.removal = new ServiceRemoval(carrier::send);
+        this.health =
+                new HealthWrites(
+                        registry,
+                        () -> group(Groups.INSTANCES).readIndex(LOOK_TIMEOUT),
+                        CompletableFuture.delayedExecutor(LOOK_PAUSE_MS, TimeUnit.MILLISECONDS));
         this.results = requireNonNull(results, "results is null");
     }
 
@@ -136,10 +146,7 @@ final class JRaftStack implements RegistryStack {
             return removeService(lately.forget(remove.service()), origin);
         }
         if (command instanceof MarkHealth mark) {
-            // a real leader appends what it is sent: an old record would undo a registration
-            return carrier.isLedByReal(Groups.INSTANCES)
-                    ? caughtUp(List.of(Groups.INSTANCES), () -> markHealth(mark, origin))
-                    : markHealth(mark, origin);
+            return markHealth(mark, origin);
         }
         if (command instanceof PutSwitches put) {
             return send(KeyValuesState.put(put.record()), origin);
@@ -147,18 +154,12 @@ final class JRaftStack implements RegistryStack {
         throw new AssertionError("no rule for " + command);
     }
 
-    /** One that is not here yet was registered a moment ago: the next check finds it. */
     private CompletableFuture<WriteResult> markHealth(MarkHealth mark, WriteOrigin origin) {
-        return registry.instanceAt(InstancesState.address(mark.key()))
-                .map(known -> known.withHealthy(mark.healthy()))
-                .map(
-                        known ->
-                                InstancesState.health(
-                                        known,
-                                        System.currentTimeMillis(),
-                                        registry.allKnowChange()))
-                .map(request -> send(request, origin))
-                .orElseGet(() -> done(new WriteResult.Done()));
+        return carrier.isLedByReal(Groups.INSTANCES)
+                ? caughtUp(
+                        List.of(Groups.INSTANCES),
+                        () -> health.underReal(mark, request -> send(request, origin)))
+                : health.underOurs(mark, request -> send(request, origin));
     }
 
     @Override
