@@ -103,6 +103,8 @@ public final class Writers implements AutoCloseable {
             synchronized (writer) {
                 await("all members and clients have " + writer.service() + " after " + when)
                         .atMost(settled)
+                        .pollInterval(Duration.ofMillis(500))
+                        .pollDelay(Duration.ZERO)
                         .ignoreExceptions()
                         .untilAsserted(() -> assertWhole(writer, readers));
             }

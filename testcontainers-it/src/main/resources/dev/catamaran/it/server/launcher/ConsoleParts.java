@@ -2,8 +2,10 @@ package dev.catamaran.it.launcher;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -64,14 +66,20 @@ public class ConsoleParts {
      * Keeps the server from knocking at the instances it is told of: the addresses in the loads are
      * made up, and whoever has them must not hear of us. {@code -Dcatamaran.health.checks=true}
      * leaves the checks on, for suites whose instances are their own.
+     *
+     * <p>They go off as soon as there are switches: a server checks what its snapshot holds long
+     * before its start has ended.
      */
     @Bean
-    public InitializingBean noHealthChecks(ApplicationContext context) {
-        return () -> {
-            Class<?> type = find("com.alibaba.nacos.naming.misc.SwitchDomain");
-            if (type != null && !Boolean.getBoolean("catamaran.health.checks")) {
-                type.getMethod("setHealthCheckEnabled", boolean.class)
-                        .invoke(context.getBean(type), false);
+    public static BeanPostProcessor noHealthChecks() {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (bean.getClass().getName().equals("com.alibaba.nacos.naming.misc.SwitchDomain")
+                        && !Boolean.getBoolean("catamaran.health.checks")) {
+                    new DirectFieldAccessor(bean).setPropertyValue("healthCheckEnabled", false);
+                }
+                return bean;
             }
         };
     }
