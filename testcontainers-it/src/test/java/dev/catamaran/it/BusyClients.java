@@ -4,6 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.writers.ServiceHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,11 +72,26 @@ final class BusyClients implements AutoCloseable {
     }
 
     /** That all members show what was acknowledged, and one digest of it. */
-    void assertServedBy(List<ServerNode> nodes) {
-        await(nodes + " show it all")
+    void assertServedBy(List<ServerNode> nodes) throws IOException {
+        await(nodes + " show it all (removals that real servers dropped: " + dropped(nodes) + ")")
+                .pollInterval(Duration.ofSeconds(1))
                 .atMost(SOON)
                 .ignoreExceptions()
                 .untilAsserted(() -> history.assertWhole(nodes));
+    }
+
+    /** A real server that is behind answers {@code ok} to a removal, and only logs it. */
+    private static List<String> dropped(List<ServerNode> nodes) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (ServerNode node : nodes) {
+            Path log = node.logs().resolve("naming-server.log");
+            if (Files.exists(log)) {
+                lines.addAll(Files.readAllLines(log));
+            }
+        }
+        return lines.stream()
+                .filter(line -> line.contains("remove instance from non-exist"))
+                .toList();
     }
 
     /** Has the clients end soon; {@link #stop} waits for it. */

@@ -16,9 +16,12 @@ import dev.catamaran.wire.CarriedWrites;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Carries writes to the leader of their group on another member (spec: jraft-groups 1.6). */
@@ -31,6 +34,13 @@ final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
     private static final Set<Status.Code> NEVER_HANDLED =
             Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNIMPLEMENTED);
 
+    /** A leader of ours takes no write that is older: a second is left for drift and queues. */
+    private static final Duration UNDER_WAY = Duration.ofMillis(TIMEOUT_MS).minusSeconds(1);
+
+    /** A refusal that comes so soon was for want of the leader's clock, which it has brought. */
+    private static final long AT_ONCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final Map<String, WriteDeadline> deadlines = new ConcurrentHashMap<>();
     private final RpcClient client;
 
     /** What came of a call: an answer or an error. */
@@ -65,7 +75,29 @@ final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
     }
 
     private CompletableFuture<Ended> invoke(String member, Message request) {
+        long sentNanos = System.nanoTime();
+        return once(member, request)
+                .thenCompose(
+                        ended ->
+                                isMissed(ended.error())
+                                                && System.nanoTime() - sentNanos < AT_ONCE_NANOS
+                                        ? once(member, request)
+                                        : CompletableFuture.completedFuture(ended));
+    }
+
+    private static boolean isMissed(@Nullable Throwable error) {
+        return error != null && Status.fromThrowable(error).getCode() == WriteDeadline.MISSED;
+    }
+
+    private CompletableFuture<Ended> once(String member, Message request) {
         CompletableFuture<Ended> result = new CompletableFuture<>();
+        deadlines
+                .computeIfAbsent(member, any -> new WriteDeadline(UNDER_WAY, System::nanoTime))
+                .over(() -> begin(member, request, result));
+        return result;
+    }
+
+    private void begin(String member, Message request, CompletableFuture<Ended> result) {
         Endpoint endpoint = PeerAddresses.peer(member).getEndpoint();
         InvokeCallback callback = (answer, error) -> result.complete(new Ended(answer, error));
         try {
@@ -76,12 +108,14 @@ final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
             Thread.currentThread().interrupt();
             result.complete(new Ended(null, e));
         }
-        return result;
     }
 
     static WriteResult ended(String member, @Nullable Object answer, @Nullable Throwable error) {
         if (answer instanceof Response response) {
             return Replies.result(response);
+        }
+        if (isMissed(error)) {
+            return new WriteResult.NotNow("the way to the leader " + member + " is too slow");
         }
         if (error != null && neverSent(error)) {
             return new WriteResult.NotNow("the leader " + member + " takes no calls from here");

@@ -63,7 +63,9 @@ final class MemberChannels extends ManagedChannelProvider {
 
     private ManagedChannelBuilder<?> channel(NettyChannelBuilder builder) {
         // raft repeats what it must; gRPC would keep a copy of each call to do the same
-        builder.flowControlWindow(WINDOW_BYTES).disableRetry().intercept(callers);
+        builder.flowControlWindow(WINDOW_BYTES)
+                .disableRetry()
+                .intercept(callers, new WriteDeadline.Stamp());
         return tls.isPresent() ? new Secure(builder.sslContext(tls.get())) : builder;
     }
 

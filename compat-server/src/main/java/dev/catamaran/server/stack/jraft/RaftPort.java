@@ -99,6 +99,8 @@ final class RaftPort {
         NodeManager.getInstance().addAddress(self);
         RpcServer opening = RpcFactoryHelper.rpcFactory().createRpcServer(self);
         if (opening instanceof GrpcServer grpc) {
+            // the last one is asked first
+            grpc.addServerInterceptor(new WriteDeadline.Check(System::nanoTime));
             grpc.addServerInterceptor(
                     new PeerFilter(
                             settings.access().membersOnly(), this::callers, electorate, cluster));

@@ -1,6 +1,7 @@
 package dev.catamaran.server.stack.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -9,8 +10,12 @@ import com.alipay.sofa.jraft.rpc.CliRequests.ResetPeerRequest;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.wire.CarriedWrites;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +52,42 @@ class RaftPortTest {
                 client.shutdown();
             }
             assertThat(member.group(Groups.INSTANCES).view().peers()).hasSize(3);
+        }
+    }
+
+    /** On a lossy network one came 26 s late, and undid two that were acknowledged meanwhile. */
+    @Test
+    void aWriteThatIsLateIsNotLookedAt() throws Exception {
+        try (ThreeMembers members =
+                new ThreeMembers(
+                        root,
+                        new FixedWatch(FixedWatch.in(Phase.JRAFT, 3)),
+                        new RaftAccess(true, Optional.empty()))) {
+            String address = members.addresses().get(0);
+            members.start(address);
+            AtomicLong heldUpNanos = new AtomicLong();
+            WriteDeadline deadline =
+                    new WriteDeadline(
+                            Duration.ofMinutes(1), () -> System.nanoTime() - heldUpNanos.get());
+            RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient();
+            client.init(new RpcOptions());
+            ThrowingCallable write =
+                    () ->
+                            client.invokeSync(
+                                    PeerAddresses.peer(address).getEndpoint(),
+                                    CarriedWrites.getDefaultInstance(),
+                                    ThreeMembers.SOON.toMillis());
+            Runnable isRefused =
+                    () -> assertThatThrownBy(write).hasStackTraceContaining("too late");
+            try {
+                // the first brings the clock
+                deadline.over(isRefused);
+                heldUpNanos.set(Duration.ofMinutes(2).toNanos());
+                deadline.over(isRefused);
+                deadline.over(() -> assertThatNoException().isThrownBy(write));
+            } finally {
+                client.shutdown();
+            }
         }
     }
 }
