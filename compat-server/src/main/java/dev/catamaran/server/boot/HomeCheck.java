@@ -106,7 +106,12 @@ final class HomeCheck {
         if (said instanceof StateFile.Reading.RealServer real) {
             return new HomeKind.Real2x(real.upgraded());
         }
-        if (!(said instanceof StateFile.Reading.Absent)) {
+        Optional<Path> old =
+                namingFiles().stream()
+                        .filter(file -> !file.getFileName().toString().contains(SWITCH_FILE))
+                        .findFirst();
+        if (!(said instanceof StateFile.Reading.Absent)
+                && (old.isPresent() || !hasOnlyADate(state.file()))) {
             return unusable(
                     "this is the home of a real 2.x server, and its upgrade.state does not say"
                             + " whether it has left the raft of 1.x",
@@ -114,10 +119,6 @@ final class HomeCheck {
                     "start the real server once more and let its cluster upgrade, or restore the"
                             + " file");
         }
-        Optional<Path> old =
-                namingFiles().stream()
-                        .filter(file -> !file.getFileName().toString().contains(SWITCH_FILE))
-                        .findFirst();
         return old.isEmpty()
                 ? new HomeKind.Real2x(true)
                 : unusable(
@@ -126,6 +127,15 @@ final class HomeCheck {
                         old.get(),
                         "carry the old records over first: catamaran migrate --from HOME --to URL"
                                 + " of the running cluster");
+    }
+
+    /**
+     * So a server leaves it that has never moved, as a 2.1 that began in 2.x (spec:
+     * upgrade-machinery 5).
+     */
+    private static boolean hasOnlyADate(Path state) throws IOException {
+        return Files.isRegularFile(state)
+                && Files.readString(state, StandardCharsets.ISO_8859_1).matches("#.* \\d{4}\\R");
     }
 
     private HomeKind marked() {

@@ -211,6 +211,19 @@ class AdoptionTest {
         assertThat(refusal.todo()).contains("catamaran migrate");
     }
 
+    @Test
+    void aServerThatNeverMovedLeavesOnlyADateWhichDoesWhereNoRecordOf1xLies() throws IOException {
+        unpack("2.0.3-node1.zip");
+        Files.writeString(home.resolve("data/upgrade.state"), "#Mon Jan 05 10:00:00 UTC 2026\n");
+        assertThat(refused(MEMBERS).what()).contains("does not say whether");
+
+        HomeBackup.remove(home.resolve("data/naming"));
+        Outcome.Ready ready = ready(MEMBERS);
+
+        assertThat(ready.notes()).anyMatch(note -> note.contains("real-2.x primary=jraft"));
+        ready.lock().close();
+    }
+
     private void unpack(String name) throws IOException {
         try (InputStream in = Files.newInputStream(ZIPS.resolve(name));
                 ZipInputStream zip = new ZipInputStream(in)) {
