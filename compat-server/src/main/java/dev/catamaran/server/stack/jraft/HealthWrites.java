@@ -63,7 +63,9 @@ final class HealthWrites {
                 .orElseGet(() -> completedFuture(new WriteResult.Done()));
     }
 
-    /** The same under a real leader; completes when whatever it has undone is there again. */
+    /**
+     * The same where a real server may lead; completes when whatever it has undone is there again.
+     */
     CompletableFuture<WriteResult> underReal(
             MarkHealth mark, Function<WriteRequest, CompletableFuture<WriteResult>> send) {
         InstanceAddress address = InstancesState.address(mark.key());
@@ -88,6 +90,12 @@ final class HealthWrites {
         /** Whether an entry of unknown outcome may get into the log yet. */
         private boolean inDoubt;
 
+        /** A second removal would stop the group on a server of 2.0 (spec: jraft-groups 3.2). */
+        private boolean removalInDoubt;
+
+        /** Whether the last look has shown that nothing is undone. */
+        private boolean isWhole;
+
         Repair(
                 InstanceAddress address,
                 Watch watch,
@@ -105,22 +113,27 @@ final class HealthWrites {
 
         CompletableFuture<Void> look() {
             if (looks++ == MOST_LOOKS) {
-                if (watch.seen().isUndone()) {
+                if (!isWhole) {
                     LOG.error(
-                            "write-undone-by-health instance={} advice=repeat its last registration"
+                            "write-perhaps-undone instance={} advice=repeat its last registration"
                                     + " or removal: the leader takes no writes from here",
                             address);
                 }
                 return completedFuture(null);
             }
+            isWhole = false;
             return catchUp.get()
                     .handle((index, failure) -> failure == null)
                     .thenCompose(caughtUp -> caughtUp ? mend(watch.seen()) : lookLater());
         }
 
         private CompletableFuture<Void> mend(Seen seen) {
-            if (!seen.isUndone()) {
+            isWhole = !seen.isUndone();
+            if (isWhole) {
                 return inDoubt ? lookLater() : completedFuture(null);
+            }
+            if (seen.meant().isEmpty() && removalInDoubt) {
+                return lookLater();
             }
             LOG.info("written-again instance={} because=a change of its health undid it", address);
             long nowMs = System.currentTimeMillis();
@@ -130,6 +143,11 @@ final class HealthWrites {
                             .orElseGet(
                                     () -> InstancesState.delete(seen.held().orElseThrow(), nowMs));
             return send(again)
+                    .whenComplete(
+                            (end, failure) ->
+                                    removalInDoubt |=
+                                            seen.meant().isEmpty()
+                                                    && end instanceof WriteResult.Unknown)
                     .thenCompose(end -> end instanceof WriteResult.Done ? look() : lookLater());
         }
 

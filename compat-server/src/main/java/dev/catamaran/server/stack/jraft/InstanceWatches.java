@@ -57,6 +57,12 @@ final class InstanceWatches {
             seen = new Seen(there, there);
         }
 
+        private synchronized void loaded() {
+            if (!now.get().equals(seen.held())) {
+                begin();
+            }
+        }
+
         private synchronized void applied(
                 byte[] payload, UnaryOperator<Optional<InstanceRecord>> effect) {
             boolean isOwn = own.contains(ByteBuffer.wrap(payload));
@@ -95,6 +101,6 @@ final class InstanceWatches {
 
     /** Called after a snapshot was loaded, which does not say who wrote what. */
     void loaded() {
-        open.values().forEach(Watch::begin);
+        open.values().forEach(Watch::loaded);
     }
 }

@@ -155,7 +155,8 @@ final class JRaftStack implements RegistryStack {
     }
 
     private CompletableFuture<WriteResult> markHealth(MarkHealth mark, WriteOrigin origin) {
-        return carrier.isLedByReal(Groups.INSTANCES)
+        // the lead may pass to a real server before the entry leaves
+        return carrier.hasReal()
                 ? caughtUp(
                         List.of(Groups.INSTANCES),
                         () -> health.underReal(mark, request -> send(request, origin)))

@@ -63,6 +63,11 @@ final class WriteCarrier {
         real = Set.copyOf(addresses);
     }
 
+    /** Whether any member is a real server. */
+    boolean hasReal() {
+        return !real.isEmpty();
+    }
+
     /**
      * Whether a real server leads the group. It appends what it is sent, whatever conditions a
      * leader of ours would have looked at.

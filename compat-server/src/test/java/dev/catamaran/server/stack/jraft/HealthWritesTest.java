@@ -102,6 +102,23 @@ class HealthWritesTest {
         assertThat(writes.underReal(DOWN, this::lead)).isCompletedWithValue(new WriteResult.Done());
     }
 
+    @Test
+    void aRemovalInDoubtIsNotSentTwice() {
+        registry.peersAre(() -> ServerVersion.NEWEST, () -> false);
+        overtaking.add(InstancesState.delete(held().orElseThrow(), 0));
+
+        writes.underReal(
+                DOWN,
+                request ->
+                        lead(request)
+                                .whenComplete(
+                                        (end, failure) ->
+                                                failures.add(new WriteResult.Unknown("late"))));
+        paused.remove().run();
+
+        assertThat(sent).map(WriteRequest::getOperation).containsExactly("ADD", "DELETE");
+    }
+
     private CompletableFuture<WriteResult> lead(WriteRequest request) {
         sent.add(request);
         if (!failures.isEmpty()) {
