@@ -36,7 +36,7 @@ public final class RollPlanner {
                 planner.some(route.isFrom1x() ? CLIENTS_OF_1X : CLIENTS, route.isFrom1x() ? 1 : 2);
         switch (route) {
             case UP_FROM_1X, UP_FROM_14 -> planner.upFrom1x();
-            case UP_AND_BACK -> planner.upAndBack();
+            case UP_AND_BACK -> planner.upAndBack(seed % 2 == 0);
             case THROUGH_2X -> planner.through2x();
         }
         return new RollPlan(seed, route, from, to, clients, planner.steps);
@@ -52,14 +52,14 @@ public final class RollPlanner {
         allBecomeReal();
     }
 
-    private void upAndBack() {
+    private void upAndBack(boolean leavesRaft) {
         allBecomeOurs();
         move(Phase.MIRRORING, Phase.JRAFT);
         if (random.nextInt(3) == 0) {
             detour();
         }
         move(Phase.MIRRORING, Phase.LEGACY);
-        steps.add(new RollStep.TurnBack());
+        steps.add(new RollStep.TurnBack(leavesRaft));
     }
 
     /** Down, perhaps to the ground, and up again. */

@@ -72,11 +72,14 @@ public sealed interface RollStep {
 
     /**
      * All stop, and the servers that the plan began with start on the homes (runbook: back-to-1x).
+     *
+     * @param leavesRaft whether they then leave the raft of 1.x, as 1.4 does, or stay as older ones
      */
-    record TurnBack() implements RollStep {
+    record TurnBack(boolean leavesRaft) implements RollStep {
         @Override
         public String line() {
-            return "all stop, and the first servers take over on the homes";
+            return "all stop, and the first servers take over on the homes"
+                    + (leavesRaft ? " and leave the raft of 1.x" : "");
         }
     }
 

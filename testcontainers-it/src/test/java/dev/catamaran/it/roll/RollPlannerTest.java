@@ -84,13 +84,32 @@ class RollPlannerTest {
     }
 
     @Test
+    void aRollOf14BeginsWithRealServersAlone() {
+        assertThat(RollPlanner.draw(Route.UP_FROM_14, 49).text())
+                .isEqualTo(
+                        """
+                        seed 49: from 2.0.4 as 1.4.2 to 2.3.2, clients 1.4.7
+                         1  member 3 becomes one of ours, on the home
+                         2  member 1 becomes one of ours, on the home
+                         3  member 2 becomes one of ours, on the home
+                         4  all go to MIRRORING
+                         5  all go to JRAFT
+                         6  all go to FINALIZED
+                         7  member 2 is restarted
+                         8  member 3 becomes a real server of the last version, on the home
+                         9  member 2 becomes a real server of the last version, on the home
+                        10  member 1 becomes a real server of the last version, on the home
+                        """);
+    }
+
+    @Test
     void everyRuleIsAskedOfThePlan() {
         assertBroken(Route.THROUGH_2X, new RollStep.Ours(1, true), "leave no seat half way");
         assertBroken(Route.UP_FROM_1X, new RollStep.Ours(1, false), "by one of ours");
         assertBroken(Route.UP_FROM_1X, new RollStep.Real(1, true), "from FINALIZED only");
         assertBroken(Route.UP_FROM_1X, new RollStep.Move(Phase.MIRRORING), "a cluster of ours");
         assertBroken(Route.UP_FROM_1X, new RollStep.Move(Phase.JRAFT), "one phase at a time");
-        assertBroken(Route.UP_AND_BACK, new RollStep.TurnBack(), "from LEGACY");
+        assertBroken(Route.UP_AND_BACK, new RollStep.TurnBack(false), "from LEGACY");
         assertBroken(
                 Route.THROUGH_2X, new RollStep.Suffer(1, RollStep.Harm.KILLED), "harm only ours");
     }

@@ -60,7 +60,9 @@ final class RollRun implements AutoCloseable {
             writers.judge("the beginning of " + plan.text());
             for (RollStep step : plan.steps()) {
                 System.out.printf("%tT %s%n", System.currentTimeMillis(), step.line());
-                if (plan.route() == Route.UP_FROM_14 && step instanceof RollStep.Ours) {
+                if (plan.route() == Route.UP_FROM_14
+                        && step instanceof RollStep.Ours
+                        && reals() > 1) {
                     // real 1.4 servers lose what they acknowledge just after one has gone (baseline
                     // 3b)
                     writers.holding(
@@ -72,7 +74,7 @@ final class RollRun implements AutoCloseable {
                     take(step);
                 }
                 writers.judge("\"" + step.line() + "\" of " + plan.text());
-                if (step instanceof RollStep.Move || (!plan.route().isFrom1x() && allAreOurs())) {
+                if (step instanceof RollStep.Move || (!plan.route().isFrom1x() && reals() == 0)) {
                     writers.compareDigests(cluster.addresses());
                 }
             }
@@ -89,7 +91,7 @@ final class RollRun implements AutoCloseable {
             services.add("written-" + plan.seed() + "-" + i);
         }
         if (plan.route().isFrom1x()) {
-            awaitStoreOf1x();
+            awaitStoreOf1x(plan.route() == Route.UP_FROM_14);
             services.replaceAll(name -> HomeOf14.known(name, cluster.nodes()));
         } else {
             cluster.awaitUp();
@@ -100,8 +102,8 @@ final class RollRun implements AutoCloseable {
         return Writers.start(cluster.addresses(), services, plan.clients(), plan.seed(), folder);
     }
 
-    private void awaitStoreOf1x() throws IOException {
-        if (plan.route() != Route.UP_FROM_14) {
+    private void awaitStoreOf1x(boolean leavesRaft) throws IOException {
+        if (!leavesRaft) {
             HomeOf14.awaitLeader(cluster.nodes());
             return;
         }
@@ -111,8 +113,8 @@ final class RollRun implements AutoCloseable {
                 .until(() -> cluster.nodes().stream().allMatch(HomeOf14::hasLeft));
     }
 
-    private boolean allAreOurs() {
-        return cluster.nodes().stream().allMatch(node -> node.kind() instanceof CatamaranServer);
+    private long reals() {
+        return cluster.nodes().stream().filter(node -> node.kind() instanceof NacosServer).count();
     }
 
     private void take(RollStep step) throws IOException {
@@ -127,8 +129,8 @@ final class RollRun implements AutoCloseable {
             OurCluster.climb(cluster.addresses(), move.to());
         } else if (step instanceof RollStep.Suffer suffer) {
             suffer(node(suffer.member()), suffer.harm());
-        } else if (step instanceof RollStep.TurnBack) {
-            turnBack();
+        } else if (step instanceof RollStep.TurnBack back) {
+            turnBack(back.leavesRaft());
         } else {
             throw new AssertionError("no way to do " + step);
         }
@@ -187,7 +189,7 @@ final class RollRun implements AutoCloseable {
     }
 
     /** As docs/runbooks/back-to-1x.md has it. */
-    private void turnBack() throws IOException {
+    private void turnBack(boolean leavesRaft) throws IOException {
         ServerNode leader = HomeOf14.awaitLeader(cluster.nodes());
         List<ServerNode> followers =
                 cluster.nodes().stream().filter(node -> node != leader).toList();
@@ -197,14 +199,17 @@ final class RollRun implements AutoCloseable {
         assertThat(HomeOf14.awaitLeader(List.of(leader, followers.get(1)))).isSameAs(leader);
         followers.get(1).stop();
         leader.stop();
-        for (ServerNode node : followers) {
+        // where the raft of 1.x evens out a last write in doubt, the second's own files must do
+        for (ServerNode node : leavesRaft ? followers : followers.subList(0, 1)) {
             Files.move(node.home().resolve(RECORDS), node.home().resolve("naming-before"));
             FileSystemUtils.copyRecursively(
                     leader.home().resolve(RECORDS), node.home().resolve(RECORDS));
         }
         // with a member that never comes 1.4 servers stay on the raft of 1.x
         List<String> listed = new ArrayList<>(cluster.addresses());
-        listed.add("127.0.0.1:9");
+        if (!leavesRaft) {
+            listed.add("127.0.0.1:9");
+        }
         cluster.list(listed);
         for (ServerNode node : cluster.nodes()) {
             HomeOf14.leaveOutWhat14HasNot(node.home());
@@ -213,7 +218,7 @@ final class RollRun implements AutoCloseable {
             node.become(first);
             node.start();
         }
-        HomeOf14.awaitLeader(cluster.nodes());
+        awaitStoreOf1x(leavesRaft);
     }
 
     @Override
