@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps this member's records to those of the group for which real 1.4 servers have left the HTTP
@@ -28,6 +30,8 @@ final class GroupReader implements RealLeader {
     private final StoreOf14 store;
     private final AtomicBoolean reading = new AtomicBoolean();
     private final AtomicBoolean again = new AtomicBoolean();
+    private final AtomicLong reads = new AtomicLong();
+    private long lastTaken;
     private volatile boolean current;
 
     GroupReader(RaftLoop loop, StoreOf14 store) {
@@ -62,13 +66,22 @@ final class GroupReader implements RealLeader {
 
     /** The records as of now, after this member's copy has come as far. */
     private CompletableFuture<Held> catchUp() {
+        long read = reads.incrementAndGet();
         return store.read(READ_TIMEOUT)
-                .whenComplete(
-                        (copy, failure) -> {
-                            loop.post(failure == null ? event(copy) : Event.StoreRead.NOTHING);
-                            current = failure == null;
-                        })
+                .whenComplete((copy, failure) -> take(read, copy))
                 .thenCompose(copy -> held());
+    }
+
+    /** Reads end in any order, and an older copy must not be what the next list is made of. */
+    private synchronized void take(long read, StoreOf14.@Nullable Copy copy) {
+        if (read < lastTaken) {
+            return;
+        }
+        loop.post(copy == null ? Event.StoreRead.NOTHING : event(copy));
+        current = copy != null;
+        if (current) {
+            lastTaken = read;
+        }
     }
 
     private Event event(StoreOf14.Copy copy) {

@@ -24,10 +24,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,30 @@ class GoneWithRealServersTest {
         assertThat(group.list()).hasSize(2);
     }
 
+    @Test
+    void anOldCopyThatComesLateTakesNothingBack() {
+        write("10.0.0.1");
+        become(LegacyNeighbour.SWITCHED);
+        write("10.0.0.2");
+        CompletableFuture<Void> late = new CompletableFuture<>();
+        group.delays.add(late);
+        await().atMost(SOON)
+                .until(
+                        () -> {
+                            keeper.look();
+                            return group.delays.isEmpty();
+                        });
+        write("10.0.0.3");
+
+        // no later read can put it right
+        group.leads = false;
+        late.complete(null);
+        await().atMost(SOON).until(() -> stack.leader().isEmpty());
+        assertThat(put("10.0.0.4")).isInstanceOf(WriteResult.NotNow.class);
+
+        awaitShown("10.0.0.1", "10.0.0.2", "10.0.0.3");
+    }
+
     private void become(LegacyNeighbour next) {
         neighbour = next;
         boolean leaves = next == LegacyNeighbour.SWITCHED;
@@ -165,6 +191,7 @@ class GoneWithRealServersTest {
 
         private final Map<String, LegacyDatum> datums = new HashMap<>();
         private final Set<String> removed = new HashSet<>();
+        private final Queue<CompletableFuture<Void>> delays = new ConcurrentLinkedQueue<>();
         private volatile boolean leads = true;
         private volatile Runnable listener = () -> {};
 
@@ -186,8 +213,12 @@ class GoneWithRealServersTest {
 
         @Override
         public synchronized CompletableFuture<Copy> read(Duration timeout) {
+            Copy copy = new Copy(datums, removed, false);
+            if (!delays.isEmpty()) {
+                return delays.remove().thenApply(over -> copy);
+            }
             return leads
-                    ? CompletableFuture.completedFuture(new Copy(datums, removed, false))
+                    ? CompletableFuture.completedFuture(copy)
                     : CompletableFuture.failedFuture(new IllegalStateException("no majority"));
         }
 
