@@ -82,24 +82,26 @@ class BaselinesIT {
     @Tag("full")
     void aRollingUpgradeLosesNothing() throws Exception {
         try (ServerCluster cluster = started();
-                Registrations client = new Registrations()) {
+                RollClients clients = new RollClients()) {
             GoldenLoad.into(cluster.node(0).api());
-            client.goRound(cluster.nodes());
+            clients.start(cluster.nodes());
             for (ServerNode node : cluster.nodes()) {
                 assertThat(node.stop()).as("%s ends by itself", node).isTrue();
                 node.start();
                 node.awaitUp(SOON);
             }
             climb(cluster, Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED);
-            await("enough writes").atMost(SOON).until(() -> client.acknowledged() >= WRITES);
-            client.stop();
+            await("enough writes").atMost(SOON).until(() -> clients.acknowledged() >= WRITES);
+            clients.stop();
 
-            assertWhole(client, cluster.nodes());
+            for (Registrations client : clients.each()) {
+                assertWhole(client, cluster.nodes());
+            }
             LiveClusters.assertAllSayAfterStart(cluster, GoldenLoad.expected());
             Witness.figure(
                     RealBaselinesIT.ROLLING,
                     "ours, restarted in turn and moved up to FINALIZED",
-                    "0 of " + client.acknowledged() + " lost");
+                    "0 of " + clients.acknowledged() + " lost");
         }
     }
 

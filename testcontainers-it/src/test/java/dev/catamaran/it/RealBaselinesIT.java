@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealBaselinesIT {
 
     static final String RESTART = "3a: one is stopped, another restarted, and a client writes";
-    static final String ROLLING = "3b: three are upgraded in turn while one client writes";
+    static final String ROLLING = "3b: three are upgraded in turn while clients write at each";
     static final String ADDRESSES = "3d: every address changes, 20 instances on the disks";
 
     /** The real ones removed what they had acknowledged within 2.5 s. */
@@ -72,7 +72,7 @@ class RealBaselinesIT {
             client.goRound(left);
             awaitSome(client);
 
-            tellLoss(RESTART, "nacos 2.0.4", client, lost(client, left));
+            tellLoss(RESTART, "nacos 2.0.4", client.acknowledged(), lost(List.of(client), left));
         }
     }
 
@@ -82,26 +82,32 @@ class RealBaselinesIT {
 
         NacosServer next = RealServers.nacos("2.0.4");
         try (ServerCluster cluster = next.as14().cluster(3);
-                Registrations client = new Registrations()) {
+                RollClients clients = new RollClients()) {
             cluster.start();
             cluster.awaitUp();
             await("the switch of 1.4")
                     .atMost(UP)
                     .until(() -> cluster.nodes().stream().allMatch(HomeOf14::hasLeft));
-            awaitWrite(client, cluster.node(0));
+            clients.each().forEach(client -> awaitWrite(client, cluster.node(0)));
             String leader = new RaftGroups(cluster.node(0)).leader("naming_persistent_service");
             List<ServerNode> order = new ArrayList<>(cluster.nodes());
             order.sort(
-                    Comparator.comparing(node -> !RaftGroups.peer(node.address()).equals(leader)));
+                    Comparator.comparing(node -> RaftGroups.peer(node.address()).equals(leader)));
 
-            // as it was measured: the leader goes first, and writes are lost just after one went
+            // the leader goes last: nobody writes during an election
             int lost = 0;
             for (ServerNode node : order) {
-                client.goRound(cluster.nodes());
-                awaitSome(client);
+                clients.start(cluster.nodes());
+                awaitSome(clients.each().get(0));
+                if (node == order.get(0)) {
+                    assertThat(lost(clients.each(), order)).as("before one goes").isZero();
+                    clients.start(cluster.nodes());
+                }
                 node.stop();
-                awaitSome(client);
-                lost = lost(client, order.stream().filter(other -> other != node).toList());
+                pass(LATER);
+                awaitSome(clients.each().get(0));
+                lost = lost(clients.each(), order.stream().filter(other -> other != node).toList());
+                HomeOf14.assertNeverUpgraded(node);
                 if (lost > 0) {
                     break;
                 }
@@ -116,7 +122,11 @@ class RealBaselinesIT {
                         "another fault of real 2.0.4 ended the roll: naming_persistent_service"
                                 + " halted at an entry without an operation; run it again");
             }
-            tellLoss(ROLLING, "nacos 2.0.4 as 1.4.2, up to the first loss", client, lost);
+            tellLoss(
+                    ROLLING,
+                    "nacos 2.0.4 as 1.4.2, up to the first loss",
+                    clients.acknowledged(),
+                    lost);
         }
     }
 
@@ -142,20 +152,24 @@ class RealBaselinesIT {
         await("acknowledged writes").atMost(UP).until(() -> client.acknowledged() >= wanted);
     }
 
-    /** Stops the client; how many of its acknowledged writes are on none of these members. */
-    private static int lost(Registrations client, List<ServerNode> nodes) {
-        client.stop();
+    /** Stops the clients; how many of their acknowledged writes are on none of these members. */
+    private static int lost(List<Registrations> clients, List<ServerNode> nodes) {
+        clients.forEach(Registrations::stop);
         pass(LATER);
-        return await("the lists of " + nodes)
-                .atMost(UP)
-                .ignoreExceptions()
-                .until(() -> client.lostOnAll(nodes), any -> true)
-                .size();
+        int lost = 0;
+        for (Registrations client : clients) {
+            lost +=
+                    await("the lists of " + nodes)
+                            .atMost(UP)
+                            .ignoreExceptions()
+                            .until(() -> client.lostOnAll(nodes), any -> true)
+                            .size();
+        }
+        return lost;
     }
 
-    private static void tellLoss(String story, String who, Registrations client, int lost) {
-        Witness.figure(
-                story, who + ", its own loss", lost + " of " + client.acknowledged() + " lost");
+    private static void tellLoss(String story, String who, int acknowledged, int lost) {
+        Witness.figure(story, who + ", its own loss", lost + " of " + acknowledged + " lost");
         assumeTrue(lost > 0, "the real servers did not meet their race this time; run it again");
     }
 

@@ -23,17 +23,23 @@ final class Registrations implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    /**
-     * The client that was measured wrote twice a second for five minutes; rolls are quicker here.
-     */
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    /** The client that was measured wrote twice a second; rolls are quicker here. */
+    private static final Duration PAUSE = Duration.ofMillis(300);
 
     /** In none of the groups that are compared whole. */
-    private final ServiceHistory history = new ServiceHistory("baselines", "wr-0");
+    private final ServiceHistory history;
 
     private final AtomicInteger attempts = new AtomicInteger();
     private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
     private volatile boolean ends;
+
+    Registrations() {
+        this("wr-0");
+    }
+
+    Registrations(String service) {
+        this.history = new ServiceHistory("baselines", service);
+    }
 
     /** Registers a new instance; whether that was acknowledged. */
     boolean register(ServerNode node) {
@@ -85,7 +91,11 @@ final class Registrations implements AutoCloseable {
                         LockSupport.parkNanos(PAUSE.toNanos());
                     }
                 };
-        writing = CompletableFuture.runAsync(round, task -> new Thread(task, "writer").start());
+        writing =
+                CompletableFuture.allOf(
+                        writing,
+                        CompletableFuture.runAsync(
+                                round, task -> new Thread(task, "writer").start()));
     }
 
     int acknowledged() {

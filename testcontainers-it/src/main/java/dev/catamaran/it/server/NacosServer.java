@@ -297,6 +297,7 @@ public record NacosServer(
                         // without it they go below the user's home (2.0, 2.1)
                         "-Dnacos.logs.path=" + seat.home().resolve("logs"),
                         "-Dnacos.server.ip=" + Addresses.host(seat.address()),
+                        "-Dcatamaran.plays.14=" + takenFor.startsWith("1.4"),
                         "-Dnacos.standalone=" + seat.isStandalone()));
         if (release().hasConfig()) {
             command.add("-DembeddedStorage=true");

@@ -1,5 +1,6 @@
 package dev.catamaran.it.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.server.NacosApi;
@@ -48,6 +49,13 @@ public final class HomeOf14 {
                 }
             }
         }
+    }
+
+    /** That a server has played 1.4 all the time: what it loses is then lost by the code of 1.4. */
+    public static void assertNeverUpgraded(ServerNode node) {
+        assertThat(node.logs().resolve("naming-server.log"))
+                .content()
+                .doesNotContain("Upgrade to 2.0.X");
     }
 
     /** Whether a server says that the raft of 1.x has stopped. */

@@ -148,6 +148,7 @@ final class RollRun implements AutoCloseable {
             return;
         }
         node.stop();
+        HomeOf14.assertNeverUpgraded(node);
         HomeOf14.leaveOutWhat14HasNot(node.home());
         node.become(ours);
         node.start();

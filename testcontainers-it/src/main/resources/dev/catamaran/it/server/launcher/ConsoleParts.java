@@ -84,6 +84,33 @@ public class ConsoleParts {
         };
     }
 
+    /**
+     * Keeps a 2.0 that plays a 1.4 from ever being ready for the store of 2.x. Three of them would
+     * go up among themselves, and down again at each report of their version.
+     */
+    @Bean
+    public static BeanPostProcessor neverReady() {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (name.equals("upgradeJudgement") && Boolean.getBoolean("catamaran.plays.14")) {
+                    DirectFieldAccessor fields = new DirectFieldAccessor(bean);
+                    Class<?> type = fields.getPropertyType("selfUpgradeChecker");
+                    fields.setPropertyValue(
+                            "selfUpgradeChecker",
+                            Proxy.newProxyInstance(
+                                    type.getClassLoader(),
+                                    new Class<?>[] {type},
+                                    (self, method, args) ->
+                                            method.getName().equals("isReadyToUpgrade")
+                                                    ? Boolean.FALSE
+                                                    : answer(self, method, args)));
+                }
+                return bean;
+            }
+        };
+    }
+
     private static Object answer(Object self, Method method, Object[] args) {
         switch (method.getName()) {
             case "hashCode":
