@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Registrations implements AutoCloseable {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration SOON = Duration.ofSeconds(90);
 
     /** The client that was measured wrote twice a second; rolls are quicker here. */
     private static final Duration PAUSE = Duration.ofMillis(300);

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One real server is enough to show that each verb does what it says. */
@@ -30,7 +29,6 @@ class NacosServerIT {
                     "metadata", "{\"text\":\"a+b 100% & 中文\"}");
 
     @Test
-    @Tag("full")
     void aRealServerKeepsAPersistentInstanceOverAPauseAndAKill() throws Exception {
         Path home;
         try (ServerCluster one = RealServers.nacos("2.0.4").standalone()) {

@@ -61,12 +61,7 @@ public final class Digests {
             Map<String, String> labels = new TreeMap<>();
             host.path("metadata")
                     .forEachEntry((name, value) -> labels.put(name, value.asString("")));
-            InstanceKey key =
-                    new InstanceKey(
-                            service,
-                            host.path("ip").asString(""),
-                            host.path("port").asInt(0),
-                            host.path("clusterName").asString(""));
+            InstanceKey key = keyOf(service, host);
             table =
                     table.with(
                             InstanceRecord.persistent(
@@ -76,5 +71,14 @@ public final class Digests {
                                     labels));
         }
         return table.digest();
+    }
+
+    /** The key of one instance in such a list. */
+    static InstanceKey keyOf(ServiceKey service, JsonNode host) {
+        return new InstanceKey(
+                service,
+                host.path("ip").asString(""),
+                host.path("port").asInt(0),
+                host.path("clusterName").asString(""));
     }
 }

@@ -172,12 +172,7 @@ final class SeatWriter {
     FinalView view(SeatWriter other, JsonNode hosts) {
         Map<InstanceKey, List<Value>> seen = new HashMap<>();
         for (JsonNode host : hosts) {
-            InstanceKey record =
-                    new InstanceKey(
-                            service,
-                            host.path("ip").asString(""),
-                            host.path("port").asInt(0),
-                            host.path("clusterName").asString(""));
+            InstanceKey record = Digests.keyOf(service, host);
             seen.computeIfAbsent(record, key -> new ArrayList<>()).add(value(host));
         }
         return new FinalView(service.name() + " at " + other.address, System.nanoTime(), seen);
