@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,11 @@ final class DatumFiles {
 
     /** Further files of a key: older names, and the twins of 1.3.1 and 1.3.2. */
     private final Map<String, List<Path>> twins = new HashMap<>();
+
+    /**
+     * Only the first write of a key may come from the journal, and find its file as it should be.
+     */
+    private final Set<String> written = new HashSet<>();
 
     DatumFiles(Home home, SafeFiles files, Set<Defence> defences) {
         this.defences = defences;
@@ -131,7 +137,7 @@ final class DatumFiles {
     Path write(Datum datum) throws IOException {
         Path file = path(datum.key());
         String text = DatumForm.encode(datum);
-        if (!holds(file, text)) {
+        if (!written.add(datum.key()) || !holds(file, text)) {
             files.writeUnsynced(file, text, false);
         }
         setTwinsAside(datum.key());
@@ -148,6 +154,7 @@ final class DatumFiles {
 
     /** Removes a key's files; what no member of ours wrote is archived. */
     void remove(String key) throws IOException {
+        written.remove(key);
         Path file = path(key);
         setTwinsAside(key);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {

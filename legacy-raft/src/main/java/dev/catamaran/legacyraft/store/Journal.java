@@ -49,6 +49,7 @@ final class Journal implements AutoCloseable {
 
     private final Path file;
     private @Nullable FileChannel open;
+    private @Nullable String knownMark;
 
     Journal(Path file) {
         this.file = file;
@@ -111,8 +112,14 @@ final class Journal implements AutoCloseable {
         }
     }
 
-    private static String mark() throws IOException {
-        return Files.exists(MACHINE_START) ? WRITTEN + Files.readString(MACHINE_START).trim() : "";
+    private String mark() throws IOException {
+        if (knownMark == null) {
+            knownMark =
+                    Files.exists(MACHINE_START)
+                            ? WRITTEN + Files.readString(MACHINE_START).trim()
+                            : "";
+        }
+        return knownMark;
     }
 
     private static Change change(String line) {

@@ -20,7 +20,7 @@ public record InstanceKey(ServiceKey service, String ip, int port, String cluste
         cluster =
                 requireNonNull(cluster, "cluster is null").isBlank()
                         ? ClusterKey.DEFAULT_CLUSTER
-                        : cluster;
+                        : ServiceKey.shared(cluster, ClusterKey.DEFAULT_CLUSTER);
     }
 
     /** {@code ip:port}, what 2.x keeps one instance of per service. */

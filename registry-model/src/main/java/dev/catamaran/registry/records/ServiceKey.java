@@ -22,8 +22,8 @@ public record ServiceKey(String namespace, String group, String name)
     public static final String NAMESPACE_SEPARATOR = "##";
 
     public ServiceKey {
-        requireNonNull(namespace, "namespace is null");
-        requireNonNull(group, "group is null");
+        namespace = shared(requireNonNull(namespace, "namespace is null"), DEFAULT_NAMESPACE);
+        group = shared(requireNonNull(group, "group is null"), DEFAULT_GROUP);
         requireNonNull(name, "name is null");
     }
 
@@ -70,6 +70,11 @@ public record ServiceKey(String namespace, String group, String name)
         int order = compare(namespace, other.namespace);
         order = order != 0 ? order : compare(group, other.group);
         return order != 0 ? order : compare(name, other.name);
+    }
+
+    /** What nearly all keys say is in memory once, and is compared without being read. */
+    static String shared(String text, String usual) {
+        return text.equals(usual) ? usual : text;
     }
 
     /** Tables compare keys that share their texts; {@code String} would look at every letter. */

@@ -109,6 +109,11 @@ public final class InstancesJson {
         return json.toString();
     }
 
+    /** One instance as it stands in the list. */
+    static String element(InstanceRecord record) {
+        return instance(record).toString();
+    }
+
     private static ObjectNode instance(InstanceRecord record) {
         ObjectNode json = Json.newObject();
         json.put("instanceId", record.instanceId());

@@ -167,6 +167,24 @@ final class Hessian {
             setSerializerFactory(new WireWriters());
         }
 
+        /** Most values are these, for which each payload would look up and cache a serializer. */
+        @Override
+        public void writeObject(@Nullable Object value) throws IOException {
+            if (value instanceof String text) {
+                writeString(text);
+            } else if (value instanceof Boolean flag) {
+                writeBoolean(flag);
+            } else if (value instanceof Integer whole) {
+                writeInt(whole);
+            } else if (value instanceof Long whole) {
+                writeLong(whole);
+            } else if (value instanceof Double number) {
+                writeDouble(number);
+            } else {
+                super.writeObject(value);
+            }
+        }
+
         @Override
         public boolean addRef(Object part) throws IOException {
             return refers && super.addRef(part);

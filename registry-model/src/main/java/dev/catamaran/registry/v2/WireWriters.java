@@ -2,6 +2,7 @@ package dev.catamaran.registry.v2;
 
 import com.caucho.hessian.io.AbstractHessianOutput;
 import com.caucho.hessian.io.AbstractSerializer;
+import com.caucho.hessian.io.MapSerializer;
 import com.caucho.hessian.io.Serializer;
 import com.caucho.hessian.io.SerializerFactory;
 import java.io.IOException;
@@ -37,6 +38,9 @@ final class WireWriters extends SerializerFactory {
     private static final Serializer MAPS = new MapWriter();
     private static final Serializer LISTS = new ListWriter();
 
+    /** Each instance has one; the stock factory would search the class again for each payload. */
+    private static final Serializer HASH_MAPS = new MapSerializer();
+
     private final Serializer objects = new ObjectWriter();
 
     @Override
@@ -51,6 +55,9 @@ final class WireWriters extends SerializerFactory {
         }
         if (type == WireList.class) {
             return LISTS;
+        }
+        if (type == HashMap.class) {
+            return HASH_MAPS;
         }
         if (PLAIN.contains(type)) {
             return super.getSerializer(type);
