@@ -50,6 +50,10 @@ final class Leadership {
         Position acked = Position.NONE;
 
         Optional<Position> inFlight = Optional.empty();
+
+        /** Epoch under which it was last sent changes. */
+        long sentEpoch;
+
         long round;
         long lastAnswerMs;
         long lastBeatMs;
@@ -65,6 +69,7 @@ final class Leadership {
             this.at = other.at;
             this.acked = other.acked;
             this.inFlight = other.inFlight;
+            this.sentEpoch = other.sentEpoch;
             this.round = other.round;
             this.lastAnswerMs = other.lastAnswerMs;
             this.lastBeatMs = other.lastBeatMs;

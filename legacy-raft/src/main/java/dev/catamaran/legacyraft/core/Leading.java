@@ -198,10 +198,31 @@ final class Leading {
             follower.at = answered.accepted() ? Optional.of(answered.position()) : Optional.empty();
             if (!answered.accepted()) {
                 beatSoon(draft, follower);
+                repeatUnderThisEpoch(draft, follower);
             }
             pump(draft, leadership, follower);
         }
         advance(draft, leadership);
+    }
+
+    static void onEpoch(Draft draft) {
+        Leadership leadership = draft.leadership;
+        if (leadership != null) {
+            for (Leadership.Follower follower : leadership.followers.values()) {
+                repeatUnderThisEpoch(draft, follower);
+                pump(draft, leadership, follower);
+            }
+        }
+    }
+
+    /**
+     * A follower that heard of a move first has refused changes for their epoch alone. They are
+     * sent again: clients wait behind the fence, and to catch up by beats takes it far longer.
+     */
+    private static void repeatUnderThisEpoch(Draft draft, Leadership.Follower follower) {
+        if (follower.at.isEmpty() && follower.sentEpoch < draft.epoch) {
+            follower.at = Optional.of(follower.acked);
+        }
     }
 
     static void onCommitFailed(Draft draft, Event.CommitFailed failed) {
@@ -233,6 +254,7 @@ final class Leading {
                             next.get(0),
                             next.subList(1, next.size()));
             follower.inFlight = Optional.of(commit.last());
+            follower.sentEpoch = draft.epoch;
             draft.emit(commit);
         } else if (draft.nowMs >= follower.nextBeatMs) {
             Rounds.sendBeat(draft, leadership, follower);

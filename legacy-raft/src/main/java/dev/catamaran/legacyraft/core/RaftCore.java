@@ -64,6 +64,7 @@ public final class RaftCore {
             Catching.onFetchFailed(draft, failed);
         } else if (event instanceof Event.EpochApplied applied) {
             draft.epoch = Math.max(draft.epoch, applied.epoch());
+            Leading.onEpoch(draft);
         } else {
             applyToLeader(draft, event);
         }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What proves a leadership, and who is sent the list of all keys. */
 class RoundsTest {
@@ -62,6 +64,20 @@ class RoundsTest {
         step(new Event.ConfirmWanted(7, 1_000));
 
         assertThat(beaten(step(new Event.Ticked(1, 1)))).containsExactly(OTHER, AWAY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatWasRefusedAcrossAMoveIsSentAgainOnce(boolean refusalComesFirst) {
+        Event refused = new Event.CommitAnswered(OTHER, STAMP.next(), false);
+        Event moved = new Event.EpochApplied(1);
+        step(new Event.ChangeWanted(7, KEY, Optional.of("{}")));
+
+        step(refusalComesFirst ? refused : moved);
+
+        assertThat(step(refusalComesFirst ? moved : refused))
+                .hasAtLeastOneElementOfType(Effect.SendCommit.class);
+        assertThat(step(refused)).doesNotHaveAnyElementsOfTypes(Effect.SendCommit.class);
     }
 
     private static List<String> beaten(List<Effect> effects) {
