@@ -165,11 +165,12 @@ class TransitionBeans {
     Leadership leadership(
             TransitionGroup group,
             JudgementLoop loop,
+            Mirror mirror,
             EvidenceSource evidence,
             AgreedSettings settings,
             HttpMemberClient client,
             AuditDesk audit) {
-        return new Leadership(group, loop, evidence, settings, client, audit);
+        return new Leadership(group, loop, mirror, evidence, settings, client, audit);
     }
 
     @Bean

@@ -163,8 +163,13 @@ public final class MemberFilter implements Filter {
 
     /** Whether a path is one of these or lies below one. */
     private static boolean below(List<String> prefixes, String path) {
-        return prefixes.stream()
-                .anyMatch(prefix -> path.equals(prefix) || path.startsWith(prefix + "/"));
+        for (String prefix : prefixes) {
+            if (path.startsWith(prefix)
+                    && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/')) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Who may call a path; empty for everybody. */

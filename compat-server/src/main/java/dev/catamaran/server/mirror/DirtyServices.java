@@ -15,13 +15,24 @@ final class DirtyServices {
 
     private final Map<ServiceKey, Long> sinceNanos = new LinkedHashMap<>();
 
+    private boolean hurried;
+
+    /** The next batch does not linger. */
+    synchronized void hurry() {
+        hurried = true;
+    }
+
     synchronized void add(ServiceKey key, long nowNanos) {
         sinceNanos.putIfAbsent(key, nowNanos);
     }
 
     /** Takes a batch if it is full or its oldest has lingered for so long; otherwise none. */
     synchronized Map<ServiceKey, Long> takeDue(int batch, Duration linger, long nowNanos) {
-        return size() >= batch || oldestMs(nowNanos) >= linger.toMillis() ? take(batch) : Map.of();
+        boolean due = hurried;
+        hurried = false;
+        return due || size() >= batch || oldestMs(nowNanos) >= linger.toMillis()
+                ? take(batch)
+                : Map.of();
     }
 
     /** Takes up to {@code most} services, oldest first. */

@@ -47,7 +47,7 @@ public final class Mirror implements AutoCloseable {
     private final Map<Stack, RegistryStack> stacks;
     private final ReconcileLimits limits;
     private final long fullPassNanos;
-    private final Duration linger;
+    private final MirrorSettings settings;
     private final Clockwork clockwork;
     private final Waits waits;
     private final ScheduledExecutorService thread;
@@ -71,7 +71,7 @@ public final class Mirror implements AutoCloseable {
         this.stacks = Map.copyOf(stacks);
         this.limits = settings.limits();
         this.fullPassNanos = settings.fullPassInterval().toNanos();
-        this.linger = settings.linger();
+        this.settings = settings;
         this.clockwork = requireNonNull(clockwork, "clockwork is null");
         this.waits = new Waits(clockwork);
         this.thread = clockwork.thread("mirror");
@@ -81,7 +81,8 @@ public final class Mirror implements AutoCloseable {
     /** Listens to both stacks and starts to take turns. */
     public void start() {
         stacks.forEach((id, stack) -> stack.onChange(key -> changed(id, key)));
-        long turnMs = Math.max(SHORTEST_TURN.toMillis(), linger.toMillis() / TURNS_PER_LINGER);
+        long turnMs =
+                Math.max(SHORTEST_TURN.toMillis(), settings.linger().toMillis() / TURNS_PER_LINGER);
         thread.scheduleWithFixedDelay(this::turnSafely, turnMs, turnMs, TimeUnit.MILLISECONDS);
     }
 
@@ -110,6 +111,12 @@ public final class Mirror implements AutoCloseable {
     /** Runs {@code task} on the thread that copies, between two turns. */
     void betweenTurns(Runnable task) {
         thread.execute(task);
+    }
+
+    /** Copies a batch of what lingers now; completes when that has ended, however it did. */
+    public CompletableFuture<Void> catchUp() {
+        return CompletableFuture.runAsync(dirty::hurry, thread)
+                .thenRunAsync(this::turnSafely, thread);
     }
 
     /** Lets the mass delete that is held back pass, once. */
@@ -206,6 +213,7 @@ public final class Mirror implements AutoCloseable {
     }
 
     private void tail(Assignment now) throws InterruptedException {
+        Duration linger = settings.lingerAfter(progress.lastBatch);
         Map<ServiceKey, Long> taken = dirty.takeDue(BATCH, linger, clockwork.nanoTime());
         if (taken.isEmpty()) {
             return;
@@ -222,6 +230,7 @@ public final class Mirror implements AutoCloseable {
         clockwork.reach(Failpoint.TAIL_TARGET_REACHED);
         Tail tail = Tail.of(taken.keySet(), stack(now.from()), stack(now.to()), limits);
         progress.partial |= !tail.whole();
+        progress.lastBatch = tail.commands().size();
         if (tail.tooMany()) {
             // the full pass weighs it against everything and holds it back if it must
             taken.forEach(dirty::putBack);
@@ -255,11 +264,8 @@ public final class Mirror implements AutoCloseable {
         if (copier.late()) {
             taken.forEach(dirty::putBack);
         } else {
-            copier.failed()
-                    .forEach(
-                            key ->
-                                    dirty.putBack(
-                                            key, taken.getOrDefault(key, clockwork.nanoTime())));
+            long nowNanos = clockwork.nanoTime();
+            copier.failed().forEach(key -> dirty.putBack(key, taken.getOrDefault(key, nowNanos)));
             copier.left().stream()
                     .filter(taken::containsKey)
                     .forEach(key -> dirty.putBack(key, taken.get(key)));

@@ -18,6 +18,9 @@ public record MirrorSettings(ReconcileLimits limits, Duration fullPassInterval, 
     /** The linger of a server: far below the lag at which the judge puts up no fence. */
     public static final Duration LINGER = Duration.ofMillis(200);
 
+    private static final int BUSY = 16;
+    private static final int BUSY_LINGERS = 5;
+
     public MirrorSettings {
         requireNonNull(limits, "limits is null");
         requireNonNull(fullPassInterval, "fullPassInterval is null");
@@ -27,5 +30,13 @@ public record MirrorSettings(ReconcileLimits limits, Duration fullPassInterval, 
     /** Settings by which each change is copied at once. */
     public static MirrorSettings eager(ReconcileLimits limits, Duration fullPassInterval) {
         return new MirrorSettings(limits, fullPassInterval, Duration.ZERO);
+    }
+
+    /**
+     * How long changes linger after a batch of so many commands. While clients are busy it is
+     * longer: more changes coalesce, and the mirror takes less from them.
+     */
+    Duration lingerAfter(int commands) {
+        return commands < BUSY ? linger : linger.multipliedBy(BUSY_LINGERS);
     }
 }

@@ -24,6 +24,10 @@ final class Progress {
     OptionalLong fullPassAtMs = OptionalLong.empty();
     long pauseUntilNanos;
     long copied;
+
+    /** Commands of the last batch of the tail. */
+    int lastBatch;
+
     long failed;
     int quarantined;
     List<Loss> findings = List.of();

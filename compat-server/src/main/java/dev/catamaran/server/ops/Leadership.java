@@ -8,6 +8,7 @@ import dev.catamaran.judgement.Order;
 import dev.catamaran.judgement.Reason;
 import dev.catamaran.judgement.Verdict;
 import dev.catamaran.server.member.MemberClient;
+import dev.catamaran.server.mirror.Mirror;
 import dev.catamaran.server.transition.AgreedSettings;
 import dev.catamaran.server.transition.AuditNote;
 import dev.catamaran.server.transition.Caller;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +42,9 @@ public final class Leadership {
     /** Longer than a confirmed proposal takes, shorter than an operator's patience. */
     private static final Duration FORWARD = Duration.ofSeconds(8);
 
+    /** Longest that an order waits for the mirror. */
+    private static final Duration PREPARE = Duration.ofSeconds(1);
+
     /** What it can mean that this member knows of no leader. */
     private static final String NO_LEADER =
             "no majority of the members runs, an election is under way, or the group of this member"
@@ -49,6 +54,7 @@ public final class Leadership {
 
     private final TransitionGroup group;
     private final JudgementLoop loop;
+    private final Mirror mirror;
     private final EvidenceSource evidence;
     private final AgreedSettings settings;
     private final MemberClient client;
@@ -59,6 +65,7 @@ public final class Leadership {
      *
      * @param group says who leads
      * @param loop judges orders where this member leads
+     * @param mirror catches up before a move
      * @param evidence what this member sees
      * @param settings what the judge goes by
      * @param client reaches the leader
@@ -67,12 +74,14 @@ public final class Leadership {
     public Leadership(
             TransitionGroup group,
             JudgementLoop loop,
+            Mirror mirror,
             EvidenceSource evidence,
             AgreedSettings settings,
             MemberClient client,
             AuditDesk audit) {
         this.group = requireNonNull(group, "group is null");
         this.loop = requireNonNull(loop, "loop is null");
+        this.mirror = requireNonNull(mirror, "mirror is null");
         this.evidence = requireNonNull(evidence, "evidence is null");
         this.settings = requireNonNull(settings, "settings is null");
         this.client = requireNonNull(client, "client is null");
@@ -108,8 +117,19 @@ public final class Leadership {
                 .thenCompose(
                         recorded ->
                                 recorded
-                                        ? judged(order)
+                                        ? prepared(order).thenCompose(any -> judged(order))
                                         : CompletableFuture.completedFuture(notOnRecord()));
+    }
+
+    /** What the mirror copies before a fence, clients need not wait for behind it. */
+    private CompletableFuture<Void> prepared(Order order) {
+        if (!(order instanceof Order.MoveTo)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        // the second time for what came during the first
+        return mirror.catchUp()
+                .thenCompose(first -> mirror.catchUp())
+                .completeOnTimeout(null, PREPARE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** What every order gets that could not be put on record. */

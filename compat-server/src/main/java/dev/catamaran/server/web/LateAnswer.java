@@ -67,7 +67,9 @@ final class LateAnswer {
                         (name, values) -> values.forEach(value -> response.addHeader(name, value)));
         String body = answer.getBody();
         byte[] bytes = (body == null ? "" : body).getBytes(StandardCharsets.UTF_8);
-        response.setContentLength(bytes.length);
+        // Left in the buffer, for the container to send. Told the length it would send from this
+        // thread, and a client that reads no answers would hold up the raft.
+        response.setBufferSize(bytes.length + 1);
         response.getOutputStream().write(bytes);
     }
 }

@@ -275,7 +275,10 @@ final class LegacyRaftController {
     CompletableFuture<ResponseEntity<String>> command(HttpServletRequest request)
             throws IOException {
         return reading(
-                request, body -> stack.onCommand(body).thenApply(LegacyRaftController::answer));
+                request,
+                body ->
+                        stack.onCommand(body, new Params(request).find("deadline"))
+                                .thenApply(LegacyRaftController::answer));
     }
 
     @PostMapping(INTERNAL + "/probe")

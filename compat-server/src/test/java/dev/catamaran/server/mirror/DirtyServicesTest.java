@@ -34,6 +34,16 @@ class DirtyServicesTest {
         assertThat(dirty.takeDue(2, LINGER, 0)).isEmpty();
     }
 
+    @Test
+    void oneBatchGoesAtOnceWhenItIsHurried() {
+        dirty.add(key("a"), 0);
+        dirty.hurry();
+        assertThat(dirty.takeDue(3, LINGER, 0)).containsOnlyKeys(key("a"));
+
+        dirty.add(key("b"), 0);
+        assertThat(dirty.takeDue(3, LINGER, 0)).isEmpty();
+    }
+
     private static ServiceKey key(String name) {
         return ServiceKey.of("public", "G", name);
     }

@@ -26,7 +26,8 @@ class CourierTest {
                     },
                     String::length,
                     WriteResult.NotNow::new,
-                    () -> nanos);
+                    () -> nanos,
+                    Runnable::run);
 
     private record Call(
             String member, List<String> writes, CompletableFuture<List<WriteResult>> ends) {
@@ -38,18 +39,17 @@ class CourierTest {
 
     @Test
     void aLoneWriteLeavesAtOnceAndWhatComesMeanwhileLeavesTogetherInOrder() {
-        List<CompletableFuture<WriteResult>> sent = send(5);
-        assertThat(calls.stream().map(Call::keys)).containsExactly(List.of("0"), List.of("1"));
+        List<CompletableFuture<WriteResult>> sent = send(4);
+        assertThat(calls.stream().map(Call::keys)).containsExactly(List.of("0"));
 
         calls.get(0).ends().complete(List.of(DONE));
         assertThat(sent.get(0)).isCompletedWithValue(DONE);
-        assertThat(calls.get(2).keys()).containsExactly("2", "3", "4");
+        assertThat(calls.get(1).keys()).containsExactly("1", "2", "3");
 
         WriteResult no = new WriteResult.Rejected("no");
-        calls.get(2).ends().complete(List.of(DONE, no, DONE));
-        assertThat(sent.subList(2, 5).stream().map(CompletableFuture::join))
+        calls.get(1).ends().complete(List.of(DONE, no, DONE));
+        assertThat(sent.subList(1, 4).stream().map(CompletableFuture::join))
                 .containsExactly(DONE, no, DONE);
-        assertThat(sent.get(1)).isNotDone();
     }
 
     @Test
@@ -58,16 +58,7 @@ class CourierTest {
         courier.send("10.0.0.2:8848", "g", "there");
         courier.send(LEADER, "h", "other");
         assertThat(calls.stream().flatMap(call -> call.keys().stream()))
-                .containsExactly("0", "1", "there", "other");
-    }
-
-    @Test
-    void noCallCarriesMoreThanItMay() {
-        send(Courier.CALLS_AT_ONCE + Courier.MOST_TOGETHER + 1);
-        calls.get(0).ends().complete(List.of(DONE));
-        assertThat(calls.get(2).writes()).hasSize(Courier.MOST_TOGETHER);
-        calls.get(1).ends().complete(List.of(DONE));
-        assertThat(calls.get(3).writes()).hasSize(1);
+                .containsExactly("0", "there", "other");
     }
 
     @Test
@@ -77,8 +68,10 @@ class CourierTest {
         CompletableFuture<WriteResult> late = courier.send(LEADER, "g", "late");
         calls.get(0).ends().complete(List.of(new WriteResult.Unknown("no answer")));
         assertThat(sent.get(2).join()).isInstanceOf(WriteResult.NotNow.class);
-        assertThat(calls.get(2).keys()).containsExactly("late");
-        assertThat(late).isNotDone();
+        assertThat(late.join()).isInstanceOf(WriteResult.NotNow.class);
+        assertThat(calls).hasSize(1);
+        assertThat(courier.send(LEADER, "g", "again")).isNotDone();
+        assertThat(calls.get(1).keys()).containsExactly("again");
     }
 
     private List<CompletableFuture<WriteResult>> send(int writes) {

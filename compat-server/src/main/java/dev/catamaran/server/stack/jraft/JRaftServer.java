@@ -62,8 +62,8 @@ public final class JRaftServer implements AutoCloseable {
 
     private static final int CLI_THREADS = 4;
 
-    /** Threads on which callers learn how their writes ended; none of JRaft's own. */
-    private static final int RESULT_THREADS = 4;
+    /** Where callers learn how their writes ended: none of JRaft's, and woken once for a load. */
+    private static final int RESULT_THREADS = 1;
 
     /** How often member names are resolved again. */
     private static final long RESOLVE_SECONDS = 30;

@@ -257,7 +257,7 @@ final class JRaftStack implements RegistryStack {
                                         Function.identity(),
                                         name ->
                                                 group(name)
-                                                        .readIndex(timeout)
+                                                        .barrier(timeout)
                                                         .thenApply(Optional::of)));
         return position(asked);
     }

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import dev.catamaran.server.stack.Courier;
+import dev.catamaran.server.stack.WriteDeadline;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.wire.CarriedEnds;
 import dev.catamaran.wire.CarriedWrites;
@@ -86,14 +87,15 @@ final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
     }
 
     private static boolean isMissed(@Nullable Throwable error) {
-        return error != null && Status.fromThrowable(error).getCode() == WriteDeadline.MISSED;
+        return error != null && Status.fromThrowable(error).getCode() == DeadlineHeader.MISSED;
     }
 
     private CompletableFuture<Ended> once(String member, Message request) {
         CompletableFuture<Ended> result = new CompletableFuture<>();
-        deadlines
-                .computeIfAbsent(member, any -> new WriteDeadline(UNDER_WAY, System::nanoTime))
-                .over(() -> begin(member, request, result));
+        DeadlineHeader.over(
+                deadlines.computeIfAbsent(
+                        member, any -> new WriteDeadline(UNDER_WAY, System::nanoTime)),
+                () -> begin(member, request, result));
         return result;
     }
 

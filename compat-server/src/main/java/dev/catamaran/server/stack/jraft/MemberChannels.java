@@ -65,7 +65,7 @@ final class MemberChannels extends ManagedChannelProvider {
         // raft repeats what it must; gRPC would keep a copy of each call to do the same
         builder.flowControlWindow(WINDOW_BYTES)
                 .disableRetry()
-                .intercept(callers, new WriteDeadline.Stamp());
+                .intercept(callers, new DeadlineHeader.Stamp());
         return tls.isPresent() ? new Secure(builder.sslContext(tls.get())) : builder;
     }
 

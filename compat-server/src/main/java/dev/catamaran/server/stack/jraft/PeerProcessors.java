@@ -8,6 +8,7 @@ import com.alibaba.nacos.consistency.entity.WriteRequest;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.wire.CarriedEnds;
 import dev.catamaran.wire.CarriedWrites;
 import java.time.Duration;
@@ -88,16 +89,9 @@ final class PeerProcessors {
         public void handleRequest(RpcContext context, CarriedWrites request) {
             List<CompletableFuture<Response>> ends =
                     request.getWritesList().stream().map(PeerProcessors.this::take).toList();
-            CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new))
-                    .thenAccept(
-                            all ->
-                                    context.sendResponse(
-                                            CarriedEnds.newBuilder()
-                                                    .addAllEnds(
-                                                            ends.stream()
-                                                                    .map(CompletableFuture::join)
-                                                                    .toList())
-                                                    .build()));
+            Convoy.allOf(ends)
+                    .thenApply(all -> CarriedEnds.newBuilder().addAllEnds(all).build())
+                    .thenAccept(context::sendResponse);
         }
 
         @Override

@@ -15,6 +15,8 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import dev.catamaran.registry.v2.LogEntries;
 import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.stack.Convoy;
+import dev.catamaran.server.stack.Courier;
 import dev.catamaran.server.stack.Gatekeeper;
 import dev.catamaran.server.stack.WriteResult;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,13 +57,26 @@ final class RaftGroup implements Gatekeeper.Led {
     /** Longest pause between attempts: a group without a leader is not to be hammered. */
     private static final long MAX_PAUSE_MS = 500;
 
+    /** Time for the clients of other members to write again, whose couriers linger too. */
+    private static final Duration LINGER = Courier.LINGER.multipliedBy(2);
+
+    private record Entry(ByteBuffer data, long term) {}
+
     private final String name;
     private final GroupState state;
     private final GroupStateMachine machine;
     private final ScheduledExecutorService timer;
     private volatile @Nullable RaftGroupService service;
     private @Nullable AnswerThreads answers;
-    private final Convoy convoy = new Convoy();
+
+    /** JRaft ends every entry that it is given, at the latest when this member leads no more. */
+    private final Convoy<Entry, Proposal.Applied> convoy =
+            new Convoy<>(
+                    this::apply,
+                    entry -> entry.data().remaining(),
+                    Convoy.after(LINGER, Runnable::run),
+                    1);
+
     private volatile @Nullable Node node;
 
     RaftGroup(String name, GroupState state, ScheduledExecutorService timer, Executor snapshots) {
@@ -192,23 +208,27 @@ final class RaftGroup implements Gatekeeper.Led {
 
     /** Proposes an entry that is dropped unless this member still leads in {@code term}. */
     CompletableFuture<Proposal.Applied> propose(WriteRequest request, long term) {
-        Proposal proposal = new Proposal();
-        convoy.add(
-                () -> {
-                    apply(request, term, proposal);
-                    return proposal.done();
-                });
-        return proposal.done();
+        return convoy.send(new Entry(ByteBuffer.wrap(LogEntries.encode(request)), term));
     }
 
-    private void apply(WriteRequest request, long term, Proposal proposal) {
+    private CompletableFuture<List<Proposal.Applied>> apply(List<Entry> load) {
+        List<CompletableFuture<Proposal.Applied>> ends = new ArrayList<>();
+        for (Entry entry : load) {
+            Proposal proposal = new Proposal();
+            apply(entry, proposal);
+            ends.add(proposal.done());
+        }
+        return Convoy.allOf(ends);
+    }
+
+    private void apply(Entry entry, Proposal proposal) {
         Node current = node;
         if (current == null) {
             proposal.refuse(new WriteResult.NotNow("group " + name + " is stopped"));
             return;
         }
         try {
-            current.apply(new Task(ByteBuffer.wrap(LogEntries.encode(request)), proposal, term));
+            current.apply(new Task(entry.data(), proposal, entry.term()));
         } catch (IllegalStateException e) {
             // JRaft throws this while it shuts down, before the entry is queued.
             proposal.refuse(new WriteResult.NotNow("group " + name + " is stopping"));
@@ -222,6 +242,25 @@ final class RaftGroup implements Gatekeeper.Led {
      */
     void tellCommitted() {
         readIndex(TOLD_WITHIN);
+        hurried(new CompletableFuture<>());
+    }
+
+    /**
+     * Asks for a few more heartbeats until {@code wait} is over. One tells a member only of entries
+     * that it has acknowledged by then, and the slowest would wait for the next in turn.
+     */
+    private <T> CompletableFuture<T> hurried(CompletableFuture<T> wait) {
+        for (long afterMs = PAUSE_MS; afterMs < MAX_PAUSE_MS; afterMs *= 2) {
+            later(
+                    () -> {
+                        if (!wait.isDone()) {
+                            readIndex(TOLD_WITHIN);
+                        }
+                    },
+                    afterMs,
+                    wait);
+        }
+        return wait;
     }
 
     /**
@@ -234,6 +273,11 @@ final class RaftGroup implements Gatekeeper.Led {
         CompletableFuture<Long> result = new CompletableFuture<>();
         attemptReadIndex(System.nanoTime() + timeout.toNanos(), PAUSE_MS, result);
         return result;
+    }
+
+    /** As {@link #readIndex}, for a caller behind whom clients may wait. */
+    CompletableFuture<Long> barrier(Duration timeout) {
+        return hurried(readIndex(timeout));
     }
 
     private void attemptReadIndex(
@@ -302,7 +346,7 @@ final class RaftGroup implements Gatekeeper.Led {
     CompletableFuture<Void> awaitApplied(long index, Duration timeout) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         lookAtApplied(index, System.nanoTime() + timeout.toNanos(), result);
-        return result;
+        return hurried(result);
     }
 
     private void lookAtApplied(long index, long deadlineNanos, CompletableFuture<Void> result) {

@@ -100,7 +100,7 @@ final class RaftPort {
         RpcServer opening = RpcFactoryHelper.rpcFactory().createRpcServer(self);
         if (opening instanceof GrpcServer grpc) {
             // the last one is asked first
-            grpc.addServerInterceptor(new WriteDeadline.Check(System::nanoTime));
+            grpc.addServerInterceptor(new DeadlineHeader.Check());
             grpc.addServerInterceptor(
                     new PeerFilter(
                             settings.access().membersOnly(), this::callers, electorate, cluster));

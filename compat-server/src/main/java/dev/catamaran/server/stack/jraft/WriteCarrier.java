@@ -3,6 +3,7 @@ package dev.catamaran.server.stack.jraft;
 import static java.util.Objects.requireNonNull;
 
 import com.alibaba.nacos.consistency.entity.WriteRequest;
+import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.server.stack.Courier;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
@@ -50,7 +51,8 @@ final class WriteCarrier {
                                         client,
                                         WriteRequest::getSerializedSize,
                                         WriteResult.NotNow::new,
-                                        System::nanoTime)));
+                                        System::nanoTime,
+                                        Convoy.after(Courier.LINGER, Runnable::run))));
     }
 
     /** The desks of the registry's groups; none before the server is started. */

@@ -10,6 +10,7 @@ import dev.catamaran.registry.decode.Refusal;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.server.stack.Gate;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
@@ -174,6 +175,7 @@ final class LeaderDesk {
             return ServiceBatches.plan(
                     held,
                     table.table().entry(service),
+                    table.list(service),
                     table.unreadable().contains(service),
                     commands,
                     now);
@@ -182,6 +184,7 @@ final class LeaderDesk {
         return ServiceBatches.plan(
                 held,
                 entry.value().flatMap(read -> read),
+                table.list(service),
                 entry.refused().isPresent(),
                 commands,
                 now);
@@ -201,8 +204,7 @@ final class LeaderDesk {
                     loop.wish(
                             id -> new Event.ChangeWanted(id, piece.key(), piece.value(), senders)));
         }
-        return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
-                .thenApply(all -> result(outcomes.stream().map(CompletableFuture::join).toList()));
+        return Convoy.allOf(outcomes).thenApply(LeaderDesk::result);
     }
 
     /** All committed is done; none taken is not now; anything between is unknown. */
@@ -247,9 +249,7 @@ final class LeaderDesk {
         }
         List<CompletableFuture<CommandForm.Result>> results =
                 orders.orThrow().stream().map(order -> carryOut(order, execution)).toList();
-        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-                .thenApply(all -> results.stream().map(CompletableFuture::join).toList())
-                .thenApply(all -> new RaftReply(200, CommandForm.encode(all)));
+        return Convoy.allOf(results).thenApply(all -> new RaftReply(200, CommandForm.encode(all)));
     }
 
     private static CompletableFuture<CommandForm.Result> carryOut(

@@ -4,18 +4,24 @@ import dev.catamaran.legacyraft.wire.PublishForm;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
+import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.server.stack.Courier;
+import dev.catamaran.server.stack.WriteDeadline;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What this member asks of the leader of the legacy raft. */
@@ -30,20 +36,33 @@ final class LeaderLine {
     private static final Duration COMMAND_TIMEOUT =
             LegacySettings.PUBLISH_TIMEOUT.plus(Duration.ofSeconds(2));
 
+    /** A leader takes no command that is older: it needs the rest of the time for a majority. */
+    private static final Duration UNDER_WAY = Duration.ofSeconds(2);
+
+    /** Status for a command that has missed its deadline; the body is a reading of the clock. */
+    private static final int LATE = 412;
+
+    private final Map<String, WriteDeadline> deadlines = new ConcurrentHashMap<>();
+    private final WriteDeadline.Check clock;
+    private final LongSupplier nanoClock;
     private final MemberClient client;
     private final Courier<byte[], CommandForm.Result> courier;
 
     /** Wishes of others that the leader has not answered yet. */
     private final Set<PublishForm.Publish> passedOn = ConcurrentHashMap.newKeySet();
 
-    LeaderLine(MemberClient client) {
+    /** A line; {@code sender} sends what has lingered, for which it may have to look up a name. */
+    LeaderLine(MemberClient client, Executor sender, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.clock = new WriteDeadline.Check(nanoClock);
         this.client = client;
         this.courier =
                 new Courier<>(
                         this::call,
                         order -> order.length,
                         because -> new CommandForm.Result(new WriteResult.NotNow(because), 0),
-                        System::nanoTime);
+                        nanoClock,
+                        Convoy.after(Courier.LINGER, sender));
     }
 
     /** Never fails: every end is a result. */
@@ -55,10 +74,10 @@ final class LeaderLine {
     /** Several orders in one call. */
     private CompletableFuture<List<CommandForm.Result>> call(String leader, List<byte[]> orders) {
         if (orders.size() == 1) {
-            return send("POST", leader, COMMAND, orders.get(0), COMMAND_TIMEOUT)
+            return command(leader, orders.get(0))
                     .handle((answer, failure) -> List.of(result(leader, answer, failure)));
         }
-        return send("POST", leader, COMMAND, CommandForm.join(orders), COMMAND_TIMEOUT)
+        return command(leader, CommandForm.join(orders))
                 .handle(
                         (answer, failure) ->
                                 answer != null && answer.status() == 200
@@ -67,12 +86,56 @@ final class LeaderLine {
                                                 orders.size(), result(leader, answer, failure)));
     }
 
+    /** A refusal that comes at once was for want of the leader's clock, which it has brought. */
+    private CompletableFuture<MemberResponse> command(String leader, byte[] body) {
+        long sentNanos = nanoClock.getAsLong();
+        return once(leader, body)
+                .thenCompose(
+                        answer ->
+                                answer.status() == LATE
+                                                && nanoClock.getAsLong() - sentNanos
+                                                        < UNDER_WAY.toNanos()
+                                        ? once(leader, body)
+                                        : CompletableFuture.completedFuture(answer));
+    }
+
+    private CompletableFuture<MemberResponse> once(String leader, byte[] body) {
+        WriteDeadline deadline =
+                deadlines.computeIfAbsent(leader, any -> new WriteDeadline(UNDER_WAY, nanoClock));
+        String path =
+                COMMAND + "?deadline=" + URLEncoder.encode(deadline.next(), StandardCharsets.UTF_8);
+        return send("POST", leader, path, body, COMMAND_TIMEOUT)
+                .thenApply(
+                        answer -> {
+                            if (answer.status() == LATE) {
+                                deadline.heard(answer.text());
+                            }
+                            return answer;
+                        });
+    }
+
+    /**
+     * The other end of the line: takes commands unless their sender may have given them up.
+     *
+     * @param deadline empty from a member of an earlier release
+     */
+    CompletableFuture<RaftReply> inTime(
+            Optional<String> deadline, Supplier<CompletableFuture<RaftReply>> take) {
+        return deadline.map(clock::isInTime).orElse(true)
+                ? take.get()
+                : CompletableFuture.completedFuture(new RaftReply(LATE, clock.reading()));
+    }
+
     private static CommandForm.Result result(
             String leader, @Nullable MemberResponse answer, @Nullable Throwable failure) {
         if (answer != null && answer.status() == 200) {
             return CommandForm.decodeResult(answer.body());
         }
         String what = "leader " + leader + " ";
+        if (answer != null && answer.status() == LATE) {
+            return new CommandForm.Result(
+                    new WriteResult.NotNow("the way to the " + what + "is too slow"), 0);
+        }
         if (answer != null) {
             String text = what + "answered " + answer.status() + ": " + shorten(answer.text());
             // these are said before a command is looked at

@@ -83,7 +83,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         this.loop = new RaftLoop(settings, store, new Inside());
         this.calls = new RaftCalls(client, loop::post);
         this.desk = new LeaderDesk(loop, table, watch);
-        this.line = new LeaderLine(client);
+        this.line = new LeaderLine(client, loop::run, System::nanoTime);
         this.besideReal = new BesideReal(loop, client, line, watch, ours);
     }
 
@@ -323,15 +323,16 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     }
 
     /** A command another member carried here because this one writes it; the answer as JSON. */
-    public CompletableFuture<RaftReply> onCommand(byte[] body) {
-        return LeaderDesk.onCommand(
-                body,
-                (command, origin) -> {
-                    Optional<String> leader = leader();
-                    return leader.isPresent() && followsReal()
-                            ? besideReal.write(leader.get(), command, origin)
-                            : desk.submit(command, origin);
-                });
+    public CompletableFuture<RaftReply> onCommand(byte[] body, Optional<String> deadline) {
+        return line.inTime(deadline, () -> LeaderDesk.onCommand(body, this::carried));
+    }
+
+    private CompletableFuture<CommandForm.Result> carried(
+            RegistryCommand command, WriteOrigin origin) {
+        Optional<String> leader = leader();
+        return leader.isPresent() && followsReal()
+                ? besideReal.write(leader.get(), command, origin)
+                : desk.submit(command, origin);
     }
 
     /** A proof of leadership for another member's barrier; the position as text. */

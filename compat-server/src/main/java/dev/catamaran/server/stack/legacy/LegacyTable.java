@@ -8,11 +8,14 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.registry.v1.InstanceListText;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.SwitchesJson;
 import dev.catamaran.server.stack.RegistryStack;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +33,9 @@ final class LegacyTable {
     private volatile Content content = new Content(RegistryTable.EMPTY, Set.of());
     private volatile Optional<SwitchRecord> switches = Optional.empty();
     private volatile boolean loaded;
+
+    /** The lists that have changed since the table was made. Loop thread only. */
+    private final Map<ServiceKey, InstanceListText> lists = new HashMap<>();
 
     /** One value, so that nobody sees a table without the services that are missing in it. */
     private record Content(RegistryTable table, Set<ServiceKey> unreadable) {}
@@ -69,6 +75,7 @@ final class LegacyTable {
 
     /** Makes the table anew. */
     void load(Held held) {
+        lists.clear();
         switches = switches(held);
         Set<ServiceKey> services = new TreeSet<>();
         held.datums()
@@ -95,11 +102,36 @@ final class LegacyTable {
         Set<ServiceKey> broken = new TreeSet<>(unreadable());
         for (ServiceKey service : services) {
             broken.remove(service);
-            Optional<ServiceEntry> entry = read(held, service, broken);
+            Optional<ServiceEntry> entry =
+                    withNextList(held, service, keys).or(() -> read(held, service, broken));
             next = entry.isPresent() ? next.with(entry.get()) : next.without(service);
         }
         content = new Content(next, Set.copyOf(broken));
         services.forEach(this::tell);
+    }
+
+    /** The usual change, of a known service's instances alone; empty for every other. */
+    private Optional<ServiceEntry> withNextList(Held held, ServiceKey service, Set<String> keys) {
+        InstanceListText before = list(service);
+        lists.remove(service);
+        Optional<ServiceEntry> known = table().entry(service);
+        if (known.isEmpty() || keys.contains(LegacyRecords.metaKey(service))) {
+            return Optional.empty();
+        }
+        Optional<InstanceListText.Reading> read =
+                held.datums()
+                        .get(LegacyRecords.listKey(service))
+                        .flatMap(list -> before.decode(service, list.value()).value());
+        read.ifPresent(now -> lists.put(service, now.text()));
+        return read.map(
+                now ->
+                        new ServiceEntry(
+                                known.get().service(), known.get().clusters(), now.instances()));
+    }
+
+    /** A recent version of a service's list, to write the next one from. Loop thread. */
+    InstanceListText list(ServiceKey service) {
+        return lists.getOrDefault(service, InstanceListText.NONE);
     }
 
     private static Optional<SwitchRecord> switches(Held held) {

@@ -9,7 +9,7 @@ import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
-import dev.catamaran.registry.v1.InstancesJson;
+import dev.catamaran.registry.v1.InstanceListText;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.ServiceJson;
 import dev.catamaran.registry.v1.SwitchesJson;
@@ -66,7 +66,12 @@ sealed interface Plan {
             return new Refused(refusal.get());
         }
         List<Piece> pieces =
-                pieces(held, command.service(), before, after(before, command, clockMs));
+                pieces(
+                        held,
+                        command.service(),
+                        before,
+                        after(before, command, clockMs),
+                        InstanceListText.NONE);
         return ValueSize.refusal(held, pieces)
                 .<Plan>map(Refused::new)
                 .orElseGet(() -> new Changes(pieces));
@@ -142,7 +147,8 @@ sealed interface Plan {
             Held held,
             ServiceKey service,
             Optional<ServiceEntry> before,
-            Optional<ServiceEntry> after) {
+            Optional<ServiceEntry> after,
+            InstanceListText recent) {
         String meta = LegacyRecords.metaKey(service);
         String list = LegacyRecords.listKey(service);
         boolean hasMeta = held.datums().get(meta).isPresent();
@@ -173,8 +179,7 @@ sealed interface Plan {
             pieces.add(new Piece(meta, Optional.of(ServiceJson.encode(entry))));
         }
         if (!sameList) {
-            pieces.add(
-                    new Piece(list, Optional.of(InstancesJson.encode(entry.instances().values()))));
+            pieces.add(new Piece(list, Optional.of(recent.encode(entry.instances().values()))));
         }
         return pieces;
     }

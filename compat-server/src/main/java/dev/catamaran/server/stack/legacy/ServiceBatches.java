@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.registry.v1.InstanceListText;
 import dev.catamaran.server.stack.WriteOrigin;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,22 +78,24 @@ final class ServiceBatches {
      *
      * @param held what this member holds
      * @param stored the service in it, as records
+     * @param recent any version of its list; what has not changed is taken from it
      * @param unreadable whether what it holds of the service cannot be read as records
      * @param clockMs since 1970; see {@link Plan#of}
      */
     static Batch plan(
             Held held,
             Optional<ServiceEntry> stored,
+            InstanceListText recent,
             boolean unreadable,
             List<Waiting> commands,
             long clockMs) {
-        Batch all = planAll(held, stored, unreadable, commands, clockMs);
+        Batch all = planAll(held, stored, recent, unreadable, commands, clockMs);
         Optional<String> tooLarge = ValueSize.refusal(held, all.pieces());
         if (tooLarge.isEmpty()) {
             return all;
         }
         List<Waiting> fitting = ValueSize.fitting(held, stored, all.accepted(), clockMs);
-        Batch some = planAll(held, stored, unreadable, fitting, clockMs);
+        Batch some = planAll(held, stored, recent, unreadable, fitting, clockMs);
         boolean fits =
                 fitting.size() < all.accepted().size()
                         && ValueSize.refusal(held, some.pieces()).isEmpty();
@@ -108,6 +111,7 @@ final class ServiceBatches {
     private static Batch planAll(
             Held held,
             Optional<ServiceEntry> stored,
+            InstanceListText recent,
             boolean unreadable,
             List<Waiting> commands,
             long clockMs) {
@@ -137,7 +141,7 @@ final class ServiceBatches {
         List<Plan.Piece> pieces =
                 switches.isPresent()
                         ? Plan.switches(held, switches.get())
-                        : Plan.pieces(held, service, stored, now);
+                        : Plan.pieces(held, service, stored, now, recent);
         boolean repair =
                 accepted.stream()
                         .anyMatch(waiting -> Plan.isRepair(waiting.command(), waiting.origin()));

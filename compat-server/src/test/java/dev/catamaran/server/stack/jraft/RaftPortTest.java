@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.CliRequests.ResetPeerRequest;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.stack.WriteDeadline;
 import dev.catamaran.wire.CarriedWrites;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,10 +82,10 @@ class RaftPortTest {
                     () -> assertThatThrownBy(write).hasStackTraceContaining("too late");
             try {
                 // the first brings the clock
-                deadline.over(isRefused);
+                DeadlineHeader.over(deadline, isRefused);
                 heldUpNanos.set(Duration.ofMinutes(2).toNanos());
-                deadline.over(isRefused);
-                deadline.over(() -> assertThatNoException().isThrownBy(write));
+                DeadlineHeader.over(deadline, isRefused);
+                DeadlineHeader.over(deadline, () -> assertThatNoException().isThrownBy(write));
             } finally {
                 client.shutdown();
             }

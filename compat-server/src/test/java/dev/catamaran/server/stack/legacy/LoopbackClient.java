@@ -101,7 +101,7 @@ final class LoopbackClient implements MemberClient {
                                     200,
                                     PeerForm.encodeLeader(
                                             stack.state().orElseThrow().leaderPeer())));
-            case "command" -> stack.onCommand(body);
+            case "command" -> stack.onCommand(body, deadline(pathAndQuery));
             case "barrier" -> stack.onBarrier(Duration.ofSeconds(3));
             default -> CompletableFuture.completedFuture(new RaftReply(501, "no such api"));
         };
@@ -115,5 +115,9 @@ final class LoopbackClient implements MemberClient {
 
     private static String decode(String text) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    }
+
+    static Optional<String> deadline(String pathAndQuery) {
+        return Optional.of(decode(pathAndQuery.split("deadline=", 2)[1]));
     }
 }

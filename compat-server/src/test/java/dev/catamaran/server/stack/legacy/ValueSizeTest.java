@@ -12,6 +12,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.v1.InstanceListText;
 import dev.catamaran.registry.v1.InstancesJson;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
@@ -69,6 +70,7 @@ class ValueSizeTest {
                 ServiceBatches.plan(
                         held,
                         LegacyRecords.read(held, SERVICE).orThrow(),
+                        InstanceListText.NONE,
                         false,
                         List.of(commands),
                         0);

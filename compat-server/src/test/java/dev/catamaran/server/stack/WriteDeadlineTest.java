@@ -1,4 +1,4 @@
-package dev.catamaran.server.stack.jraft;
+package dev.catamaran.server.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

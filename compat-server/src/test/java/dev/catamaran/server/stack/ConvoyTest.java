@@ -1,0 +1,147 @@
+package dev.catamaran.server.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Which writes go when, and that their order is that in which they came. */
+class ConvoyTest {
+
+    private final List<List<Integer>> loads = new ArrayList<>();
+    private final List<CompletableFuture<List<Integer>>> calls = new ArrayList<>();
+    private final List<CompletableFuture<Integer>> ends = new ArrayList<>();
+    private final List<Runnable> lingers = new ArrayList<>();
+    private int bytes = 1;
+
+    private final Convoy<Integer, Integer> convoy =
+            new Convoy<>(
+                    load -> {
+                        loads.add(load);
+                        calls.add(new CompletableFuture<>());
+                        return calls.get(calls.size() - 1);
+                    },
+                    write -> bytes,
+                    lingers::add,
+                    1);
+
+    @Test
+    void twoWritersNeverLingerHoweverSoonTheyWriteAgain() {
+        send(2);
+        for (int load = 0; load < 5; load++) {
+            ends.get(load).thenRun(() -> send(1));
+            end(load);
+        }
+
+        assertThat(loads).hasSize(6).allMatch(load -> load.size() == 1);
+        assertThat(lingers).isEmpty();
+    }
+
+    @Test
+    void aLoadWaitsForThoseWhoWereJustAnswered() {
+        send(4);
+        end(0);
+        assertThat(loads).containsExactly(List.of(0));
+
+        send(1);
+        assertThat(loads.get(1)).containsExactly(1, 2, 3, 4);
+        end(1);
+        assertThat(ends.stream().map(CompletableFuture::join)).containsExactly(0, 1, 2, 3, 4);
+    }
+
+    @Test
+    void itLeavesWithoutThemWhenItHasLingered() {
+        send(4);
+        end(0);
+        lingers.get(0).run();
+        assertThat(loads.get(1)).containsExactly(1, 2, 3);
+
+        end(1);
+        lingers.get(1).run();
+        send(1);
+        assertThat(loads.get(2)).as("a lone write after a quiet time").containsExactly(4);
+    }
+
+    @Test
+    void theLingerOfAnEarlierLoadSendsNothing() {
+        send(4);
+        end(0);
+        send(2);
+        end(1);
+
+        lingers.get(0).run();
+
+        assertThat(loads).hasSize(2);
+    }
+
+    @Test
+    void manyDoNotWaitForASlowLoadWhereSeveralMayBeUnderWay() {
+        Convoy<Integer, Integer> two =
+                new Convoy<>(
+                        load -> {
+                            loads.add(load);
+                            return new CompletableFuture<>();
+                        },
+                        write -> 1,
+                        lingers::add,
+                        2);
+
+        IntStream.range(0, 100).forEach(two::send);
+
+        assertThat(loads.stream().map(List::size)).containsExactly(1, Convoy.WORTH_A_LOAD);
+    }
+
+    @Test
+    void aFailureEndsALoadToo() {
+        send(2);
+
+        calls.get(0).completeExceptionally(new IllegalStateException("not leader"));
+
+        assertThat(ends.get(0)).isCompletedExceptionally();
+        assertThat(loads).hasSize(2);
+    }
+
+    @Test
+    void aWireThatThrowsHoldsUpNobody() {
+        Convoy<Integer, Integer> dividing =
+                new Convoy<>(
+                        load -> CompletableFuture.completedFuture(List.of(6 / load.get(0))),
+                        write -> 1,
+                        lingers::add,
+                        1);
+
+        assertThat(dividing.send(0)).isCompletedExceptionally();
+        assertThat(dividing.send(2)).isCompletedWithValue(3);
+    }
+
+    @Test
+    void loadsAreBoundedAndAFullOneDoesNotLinger() {
+        send(3 * Convoy.MOST_TOGETHER);
+        end(0);
+        bytes = Convoy.ENOUGH_BYTES / 2;
+        end(1);
+
+        assertThat(loads.stream().map(List::size)).containsExactly(1, Convoy.MOST_TOGETHER, 2);
+    }
+
+    @Test
+    void writesThatEndWhileTheyAreSentHoldUpNobody() {
+        Convoy<Integer, Integer> quick =
+                new Convoy<>(CompletableFuture::completedFuture, write -> 1, lingers::add, 1);
+
+        assertThat(IntStream.range(0, 100_000)).allMatch(n -> quick.send(n).getNow(-1).equals(n));
+    }
+
+    private void send(int writes) {
+        for (int i = 0; i < writes; i++) {
+            ends.add(convoy.send(ends.size()));
+        }
+    }
+
+    private void end(int load) {
+        calls.get(load).complete(loads.get(load));
+    }
+}
