@@ -38,11 +38,14 @@ class JRaftFiguresIT {
     /** On two cores the compilers of three servers are at work for minutes. */
     private static final Duration WARM_UP = Duration.ofMinutes(3);
 
+    /** Real servers still get faster after three. */
+    private static final Duration REAL_WARM_UP = Duration.ofMinutes(5);
+
     /** The same few again and again, so that the faster cluster is not measured with more. */
     private static final int WARMED_WITH = 20_000;
 
     private static final Duration CHANGE = Duration.ofSeconds(3);
-    private static final Duration MEASURED = Duration.ofSeconds(10);
+    private static final Duration MEASURED = Duration.ofSeconds(15);
 
     /** So many that each has some tens or hundreds of instances, as services do. */
     private static final int SERVICES = 1_000;
@@ -59,28 +62,31 @@ class JRaftFiguresIT {
                 OurCluster.climb(cluster.addresses(), phase);
             }
             WriteRate rate = new WriteRate("figures", SERVICES);
-            ours = writes(cluster, rate);
+            ours = writes(cluster, rate, WARM_UP);
             many(cluster, rate);
             rows.add("| ours, leader killed | %d ms |".formatted(killLeader(cluster, rate)));
         }
         List<WriteRate.Result> real;
         try (ServerCluster cluster = OurCluster.started(real())) {
             WriteRate rate = new WriteRate("figures", SERVICES);
-            real = writes(cluster, rate);
+            real = writes(cluster, rate, REAL_WARM_UP);
             rows.add("| real, leader killed | %d ms |".formatted(killLeader(cluster, rate)));
         }
         System.err.println(table(ours, real) + String.join(System.lineSeparator(), rows));
     }
 
     private static ServerKind real() {
-        return NacosServer.of(REAL).heap(512).jvmOption("-XX:TieredStopAtLevel=4");
+        return NacosServer.of(REAL)
+                .heap(512)
+                .jvmOption("-XX:TieredStopAtLevel=4")
+                .jvmOption(OurCluster.HUGE_PAGES);
     }
 
     /** One result for each number of {@link #WRITERS}. */
-    private static List<WriteRate.Result> writes(ServerCluster cluster, WriteRate rate)
-            throws Exception {
+    private static List<WriteRate.Result> writes(
+            ServerCluster cluster, WriteRate rate, Duration warmUp) throws Exception {
         List<RaftSeat> seats = seats(cluster);
-        rate.warmUp(seats, WARMING, WARMED_WITH, WARM_UP);
+        rate.warmUp(seats, WARMING, WARMED_WITH, warmUp);
         List<WriteRate.Result> rates = new ArrayList<>();
         for (int writers : WRITERS) {
             // two of three members do not lead, and one client asks one member

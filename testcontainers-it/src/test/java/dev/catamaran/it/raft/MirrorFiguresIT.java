@@ -15,11 +15,14 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.members.MemberApi;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +36,9 @@ class MirrorFiguresIT {
 
     private static final int INSTANCES = Integer.getInteger("catamaran.it.instances", 100_000);
     private static final int EACH = 10;
+    private static final List<Phase> THERE_AND_BACK = List.of(Phase.JRAFT, Phase.MIRRORING);
 
-    /** Registrations a second; more than some hundreds are more than two cores can do. */
+    /** Registrations a second. */
     private static final int[] RATES =
             Arrays.stream(System.getProperty("catamaran.it.rates", "20,200,2000").split(","))
                     .mapToInt(Integer::parseInt)
@@ -42,55 +46,123 @@ class MirrorFiguresIT {
 
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration BEFORE = Duration.ofSeconds(8);
+    private static final Duration ORDERED_FOR = Duration.ofSeconds(20);
     private static final Duration AFTER = Duration.ofSeconds(2);
-    private static final Duration WARM_UP = Duration.ofSeconds(15);
+
+    /** For each stack: on two cores the compilers of three members are at work for so long. */
+    private static final Duration WARM_UP = Duration.ofSeconds(100);
+
+    /** Two clusters take so many turns, so that what else the machine does meets both alike. */
+    private static final int TURNS = 6;
+
+    private static final Duration TURN = Duration.ofSeconds(3);
+
+    /** Not counted: one mirror comes to rest, or the other gets busy. */
+    private static final Duration BETWEEN_TURNS = Duration.ofMillis(1_500);
 
     @Test
     void registrationsInEachPhase() throws Exception {
-        try (ServerCluster cluster = started(OurCluster.lasting())) {
-            List<RaftSeat> seats = seats(cluster);
-            // what is compiled later must not count for the first phase
-            new WriteRate("warm", 50).measure(seats, 16);
-            for (Phase phase :
-                    List.of(Phase.LEGACY, Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
-                climb(cluster.addresses(), phase);
-                for (int clients : new int[] {1, 16}) {
-                    // in services of its own: a long list is slower to write in 1.x
-                    WriteRate rate = new WriteRate(phase + "-" + clients, 50);
-                    WriteRate.Result seen = rate.measure(seats, clients);
-                    row(
-                            "registrations in %s, %d clients | %.0f a second, p50 %.0f ms, p99 %.0f"
-                                    + " ms, not acknowledged %d",
-                            phase,
-                            clients,
-                            seen.perSecond(),
-                            seen.p50Ms(),
-                            seen.p99Ms(),
-                            seen.failed());
-                }
+        try (ServerCluster single = started(OurCluster.lasting());
+                ServerCluster both = started(OurCluster.lasting())) {
+            climb(both.addresses(), Phase.MIRRORING);
+            compare("MIRRORING against LEGACY", single, both);
+            for (Phase phase : List.of(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
+                climb(single.addresses(), phase);
             }
+            climb(both.addresses(), Phase.JRAFT);
+            compare("JRAFT against FINALIZED", single, both);
         }
+    }
+
+    private static void compare(String phases, ServerCluster single, ServerCluster both)
+            throws InterruptedException {
+        Map<ServerCluster, WriteRate> changes = Map.of(single, changes(), both, changes());
+        for (ServerCluster cluster : List.of(single, both)) {
+            warmUp(cluster, changes.get(cluster));
+        }
+        inTurns(phases + ", changes", single, both, 16, changes::get);
+        inTurns(phases + ", changes", single, both, 1, changes::get);
+        inTurns(phases + ", new instances", single, both, 16, any -> newInstances(50));
+    }
+
+    private static void inTurns(
+            String what,
+            ServerCluster single,
+            ServerCluster both,
+            int clients,
+            Function<ServerCluster, WriteRate> load)
+            throws InterruptedException {
+        WriteRate.Result without = WriteRate.Result.NONE;
+        WriteRate.Result with = WriteRate.Result.NONE;
+        for (int turn = 0; turn < TURNS; turn++) {
+            without = without.and(turn(single, load.apply(single), clients, turn));
+            with = with.and(turn(both, load.apply(both), clients, turn));
+        }
+        row(
+                "%s, %d clients | %s | %s | throughput %+.0f %%, p99 %+.0f %%",
+                what,
+                clients,
+                without,
+                with,
+                100 * (with.perSecond() / without.perSecond() - 1),
+                100 * (with.ms(99) / without.ms(99) - 1));
+    }
+
+    /** A lone client asks each member as often, for one of them leads. */
+    private static WriteRate.Result turn(
+            ServerCluster cluster, WriteRate rate, int clients, int turn)
+            throws InterruptedException {
+        List<RaftSeat> seats = new ArrayList<>(seats(cluster));
+        Collections.rotate(seats, turn);
+        return rate.measure(seats, clients, BETWEEN_TURNS, TURN);
+    }
+
+    /** 20 services of 10 instances, as in baseline 3b; each call changes the weight of one. */
+    private static WriteRate changes() {
+        return new WriteRate("changes", 20, 20 * EACH);
+    }
+
+    /** Each call makes an instance, as in baseline 3e, in services that were not there before. */
+    private static WriteRate newInstances(int services) {
+        return new WriteRate("new-" + System.nanoTime(), services);
+    }
+
+    private static void warmUp(ServerCluster cluster, WriteRate rate) throws InterruptedException {
+        rate.measure(seats(cluster), 128, Duration.ZERO, WARM_UP.dividedBy(2));
+        rate.measure(seats(cluster), 8, Duration.ZERO, WARM_UP.dividedBy(2));
     }
 
     @Test
     void switchesWhileWritesGoOn() throws Exception {
         try (ServerCluster cluster = started(OurCluster.lasting())) {
             climb(cluster.addresses(), Phase.MIRRORING);
-            // each way and each stack once, so that what is compiled later does not count
-            for (Phase phase : List.of(Phase.JRAFT, Phase.MIRRORING)) {
-                new WriteRate("warm-" + phase, 50).measure(seats(cluster), 16, WARM_UP, WARM_UP);
+            WriteRate changes = changes();
+            for (Phase phase : THERE_AND_BACK) {
+                warmUp(cluster, changes);
                 climb(cluster.addresses(), phase);
             }
             for (int perSecond : RATES) {
-                change(cluster, Phase.JRAFT, perSecond);
-                change(cluster, Phase.MIRRORING, perSecond);
+                for (Phase to : THERE_AND_BACK) {
+                    change(cluster, to, "changes", changes, perSecond);
+                }
+            }
+            for (int perSecond : RATES) {
+                for (Phase to : THERE_AND_BACK) {
+                    // as many services as get some ten instances each while this goes on
+                    change(
+                            cluster,
+                            to,
+                            "new instances",
+                            newInstances(Math.max(50, perSecond)),
+                            perSecond);
+                }
             }
         }
     }
 
-    private static void change(ServerCluster cluster, Phase to, int perSecond) throws Exception {
-        // as many services as get some ten instances each while this goes on
-        WriteRate rate = new WriteRate(to + "-" + perSecond, Math.max(50, perSecond));
+    private static void change(
+            ServerCluster cluster, Phase to, String what, WriteRate rate, int perSecond)
+            throws Exception {
         long ordered;
         long lagMs;
         Map<String, Long> arrived;
@@ -102,12 +174,16 @@ class MirrorFiguresIT {
             arrived = order(cluster.addresses(), to);
             TimeUnit.NANOSECONDS.sleep(AFTER.toNanos());
         }
+        if (arrived.isEmpty()) {
+            row("to %s at %d %s a second | REFUSED: the mirror stays behind", to, perSecond, what);
+            return;
+        }
         long first = arrived.values().stream().mapToLong(Long::longValue).min().orElseThrow();
         long last = arrived.values().stream().mapToLong(Long::longValue).max().orElseThrow();
         row(
-                "to %s at %d writes a second | all there after %d ms, members apart %d ms; the copy"
+                "to %s at %d %s a second | all there after %d ms, members apart %d ms; the copy"
                         + " was %d ms behind",
-                to, perSecond, ms(last - ordered), ms(last - first), lagMs);
+                to, perSecond, what, ms(last - ordered), ms(last - first), lagMs);
         row("— before it | %s", writes.between(ordered - BEFORE.toNanos() / 2, ordered));
         row("— in it | %s", writes.between(ordered, last + AFTER.toNanos() / 2));
     }
@@ -126,34 +202,42 @@ class MirrorFiguresIT {
     /** When each member was first seen in the phase, by {@link System#nanoTime}. */
     private static Map<String, Long> order(List<String> members, Phase to) throws Exception {
         Map<String, Long> arrived = new ConcurrentHashMap<>();
+        String answer = "none";
         try (MemberApi api = new MemberApi()) {
             List<Thread> watches =
                     members.stream()
                             .map(member -> new Thread(() -> arrival(api, member, to, arrived)))
                             .toList();
             watches.forEach(Thread::start);
-            long end = System.nanoTime() + LONG.toNanos();
+            long end = System.nanoTime() + ORDERED_FOR.toNanos();
             // a fence that fell back, or a mirror that is behind, is asked for again
             while (arrived.isEmpty() && System.nanoTime() < end) {
-                api.order(members.get(0), to, false);
+                answer = api.order(members.get(0), to, false).text();
                 TimeUnit.MILLISECONDS.sleep(200);
             }
             for (Thread watch : watches) {
                 watch.join();
             }
         }
-        assertThat(arrived).hasSize(members.size());
+        if (arrived.isEmpty() && to == Phase.MIRRORING && answer.contains("mirror-behind")) {
+            // no way back while clients write more than the 1.x store can take
+            return arrived;
+        }
+        assertThat(arrived)
+                .as("members in %s; the last answer was %s", to, answer)
+                .hasSize(members.size());
         return arrived;
     }
 
     private static void arrival(MemberApi api, String member, Phase to, Map<String, Long> arrived) {
-        long end = System.nanoTime() + LONG.toNanos();
+        long end = System.nanoTime() + ORDERED_FOR.toNanos();
         while (!arrived.containsKey(member) && System.nanoTime() < end) {
             try {
                 if (api.status(member).phase() == to) {
                     arrived.put(member, System.nanoTime());
                 } else {
-                    TimeUnit.MILLISECONDS.sleep(20);
+                    // a status costs a member as much as dozens of writes
+                    TimeUnit.MILLISECONDS.sleep(100);
                 }
             } catch (IOException e) {
                 // asked again

@@ -21,6 +21,9 @@ public final class OurCluster {
     /** An order may have to wait for the first copy of many records. */
     private static final Duration LONG = Duration.ofMinutes(10);
 
+    /** What the launcher adds on Linux. */
+    static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
+
     private OurCluster() {}
 
     /** A member of the build that is tested. */
@@ -36,6 +39,7 @@ public final class OurCluster {
         LaunchSpec quick = kind().launch();
         List<String> flags = new ArrayList<>(quick.jvmOptions());
         flags.remove(LaunchSpec.QUICK);
+        flags.add(HUGE_PAGES);
         return new CatamaranServer(
                 new LaunchSpec(quick.java(), flags, quick.classPath(), quick.mainClass()),
                 List.of());

@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class SteadyWrites implements AutoCloseable {
 
+    /** For high rates there are more: as many as write in a quarter of a second. */
     private static final int CLIENTS = 64;
 
     /**
@@ -70,7 +71,7 @@ final class SteadyWrites implements AutoCloseable {
 
     static SteadyWrites start(WriteRate rate, List<RaftSeat> seats, int perSecond) {
         SteadyWrites steady = new SteadyWrites(rate, perSecond);
-        for (int i = 0; i < CLIENTS; i++) {
+        for (int i = 0; i < Math.max(CLIENTS, perSecond / 4); i++) {
             RaftSeat seat = seats.get(i % seats.size());
             steady.threads.add(new Thread(() -> steady.write(seat), "steady-" + i));
         }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** How long registrations of persistent instances take, and how many a second there are. */
 final class WriteRate {
@@ -39,7 +40,7 @@ final class WriteRate {
     }
 
     /** The same of so many instances, which are then registered again with another weight. */
-    private WriteRate(String name, int services, int instances) {
+    WriteRate(String name, int services, int instances) {
         this.instances = instances;
         this.name = name;
         this.services = services;
@@ -48,17 +49,39 @@ final class WriteRate {
     /**
      * What was measured.
      *
-     * @param perSecond acknowledged registrations in a second
-     * @param p50Ms what half of them took at most
-     * @param p90Ms what nine of ten took at most
-     * @param p99Ms what 99 of a hundred took at most
+     * @param time for how long
+     * @param tookNanos what each acknowledged registration took, sorted
      * @param failed registrations that were not acknowledged
      */
-    record Result(double perSecond, double p50Ms, double p90Ms, double p99Ms, int failed) {
+    record Result(Duration time, List<Long> tookNanos, int failed) {
+
+        static final Result NONE = new Result(Duration.ZERO, List.of(), 0);
+
+        Result {
+            tookNanos = tookNanos.stream().sorted().toList();
+        }
+
+        /** Both as one measurement. */
+        Result and(Result other) {
+            return new Result(
+                    time.plus(other.time),
+                    Stream.concat(tookNanos.stream(), other.tookNanos.stream()).toList(),
+                    failed + other.failed);
+        }
+
+        double perSecond() {
+            return tookNanos.size() * 1e9 / time.toNanos();
+        }
+
+        /** What so many of a hundred took at most. */
+        double ms(int percent) {
+            return at(tookNanos, percent);
+        }
+
         @Override
         public String toString() {
             return "%.1f a second, p50 %.1f ms, p90 %.1f ms, p99 %.1f ms, not acknowledged %d"
-                    .formatted(perSecond, p50Ms, p90Ms, p99Ms, failed);
+                    .formatted(perSecond(), ms(50), ms(90), ms(99), failed);
         }
     }
 
@@ -97,14 +120,8 @@ final class WriteRate {
         for (Thread thread : threads) {
             thread.join();
         }
-        List<Long> sorted = tookNanos.stream().sorted().toList();
-        assertThat(sorted).isNotEmpty();
-        return new Result(
-                sorted.size() / (double) measured.toSeconds(),
-                at(sorted, 50),
-                at(sorted, 90),
-                at(sorted, 99),
-                failed.get());
+        assertThat(tookNanos).isNotEmpty();
+        return new Result(measured, tookNanos, failed.get());
     }
 
     /** Registers its first instances again and again, and goes on behind them afterwards. */
@@ -118,7 +135,7 @@ final class WriteRate {
     boolean register(LoadConnection connection) {
         int number = made.getAndIncrement();
         int n = number % instances;
-        int weight = 1 + number / instances;
+        int weight = 1 + number / instances % 10_000;
         String ip = "10." + n / 62_500 + "." + n / 250 % 250 + "." + (1 + n % 250);
         return connection.post(
                 REGISTER
