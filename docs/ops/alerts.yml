@@ -13,7 +13,7 @@ groups:
           description: "Look at ready, broken and leaders in /catamaran/v1/status of this member."
 
       - alert: CatamaranNobodyDecides
-        expr: sum(catamaran_decides) < 1 and on() max(catamaran_phase{phase="FINALIZED"}) == 0
+        expr: sum by (job) (catamaran_decides) < 1 and on(job) max by (job) (catamaran_phase{phase="FINALIZED"}) == 0
         for: 1m
         labels:
           severity: critical
@@ -49,7 +49,7 @@ groups:
           description: "A fence or an election does not end. See leaders and fence in /catamaran/v1/status."
 
       - alert: CatamaranWritesNotTaken
-        expr: sum by (stack) (rate(catamaran_write_seconds_count{outcome=~"not_now|unknown"}[5m])) > 1
+        expr: sum by (job, stack) (rate(catamaran_write_seconds_count{outcome=~"not_now|unknown"}[5m])) > 1
         for: 5m
         labels:
           severity: warning
@@ -67,7 +67,7 @@ groups:
           description: "No switch is made meanwhile, and a way back would miss these changes. /catamaran/v1/explain says why."
 
       - alert: CatamaranDeletesHeldBack
-        expr: sum(catamaran_mirror_quarantined) > 0
+        expr: sum by (job) (catamaran_mirror_quarantined) > 0
         for: 1m
         labels:
           severity: warning
@@ -76,13 +76,13 @@ groups:
           description: "Look at /catamaran/v1/diff. If they are meant, confirm with POST /catamaran/v1/mirror/confirm-deletes."
 
       - alert: CatamaranStacksDiffer
-        expr: catamaran_digests_equal == 0 and on(instance) (catamaran_phase{phase=~"MIRRORING|JRAFT"} == 1)
+        expr: catamaran_digests_equal == 0 and on(instance) (catamaran_phase{phase=~"MIRRORING|JRAFT"} == 1) unless on(job) sum by (job) (rate(catamaran_write_seconds_count{outcome="done"}[2m])) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
           summary: "Both copies of {{ $labels.instance }} have differed for 10 minutes"
-          description: "/catamaran/v1/diff on this member names the records. Under steady writes look at the mirror's lag first."
+          description: "/catamaran/v1/diff on this member names the records. No client has written meanwhile."
 
       - alert: CatamaranWayBackNotProved
         expr: catamaran_way_back_good == 0

@@ -18,11 +18,13 @@ import dev.catamaran.server.proof.CopyDesk;
 import dev.catamaran.server.proof.ProofMeter;
 import dev.catamaran.server.proof.Rounds;
 import dev.catamaran.server.proof.WayBackCheck;
+import dev.catamaran.server.transition.AuditTrail;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.write.WriteService;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -35,6 +37,8 @@ class ProofBeans {
 
     /** Between two comparisons of the members' copies, at least. */
     private static final Duration COPIES_REST = Duration.ofSeconds(10);
+
+    private static final Duration CHECKPOINT_REST = Duration.ofSeconds(2);
 
     @Bean
     StackMeter stackMeter() {
@@ -110,6 +114,18 @@ class ProofBeans {
     @Bean
     Rounds wayBackRounds(WayBackCheck wayBack) {
         return new Rounds("way-back", WAY_BACK_REST, wayBack::look);
+    }
+
+    @Bean
+    Rounds checkpointRounds(Mirror mirror, AuditTrail trail) {
+        return new Rounds(
+                "checkpoints",
+                CHECKPOINT_REST,
+                () ->
+                        mirror.lastPass()
+                                .reached()
+                                .filter(now -> !trail.checkpoint().equals(Optional.of(now)))
+                                .ifPresent(trail::commit));
     }
 
     @Bean

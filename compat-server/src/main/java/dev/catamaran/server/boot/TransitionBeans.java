@@ -23,6 +23,7 @@ import dev.catamaran.server.ops.StatusReport;
 import dev.catamaran.server.ops.UpgradeMetrics;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.AgreedSettings;
+import dev.catamaran.server.transition.AuditTrail;
 import dev.catamaran.server.transition.Decider;
 import dev.catamaran.server.transition.EvidenceSource;
 import dev.catamaran.server.transition.FenceRunner;
@@ -183,6 +184,7 @@ class TransitionBeans {
             TransitionGroup group,
             Stacks stacks,
             Mirror mirror,
+            AuditTrail trail,
             ReadView reads,
             WriteService writes) {
         return new StatusReport(
@@ -194,6 +196,7 @@ class TransitionBeans {
                 group,
                 stacks.byId(),
                 mirror,
+                trail,
                 reads,
                 writes);
     }

@@ -53,9 +53,10 @@ final class Copier {
      * @param timeout time for all; in its second half nothing is begun any more, so that what is
      *     under way can end
      */
-    Copier(RegistryStack target, long epoch, Duration timeout, Waits waits) {
+    Copier(RegistryStack target, Assignment assignment, Duration timeout, Waits waits) {
         this.target = requireNonNull(target, "target is null");
-        this.origin = new WriteOrigin(WriteOrigin.Kind.MIRROR, epoch);
+        this.origin =
+                new WriteOrigin(WriteOrigin.Kind.MIRROR, assignment.epoch(), assignment.term());
         this.waits = requireNonNull(waits, "waits is null");
         this.lastBeginNanos = waits.nowNanos() + timeout.toNanos() / 2;
         this.deadlineNanos = waits.nowNanos() + timeout.toNanos();

@@ -20,7 +20,7 @@ final class Drain {
     private final RegistryStack source;
     private final RegistryStack target;
     private final ReconcileLimits limits;
-    private final long epoch;
+    private final Assignment assignment;
     private final long deadlineNanos;
     private final Waits waits;
 
@@ -31,13 +31,13 @@ final class Drain {
             RegistryStack source,
             RegistryStack target,
             ReconcileLimits limits,
-            long epoch,
+            Assignment assignment,
             long deadlineNanos,
             Waits waits) {
         this.source = requireNonNull(source, "source is null");
         this.target = requireNonNull(target, "target is null");
         this.limits = requireNonNull(limits, "limits is null");
-        this.epoch = epoch;
+        this.assignment = assignment;
         this.deadlineNanos = deadlineNanos;
         this.waits = requireNonNull(waits, "waits is null");
     }
@@ -45,7 +45,7 @@ final class Drain {
     /**
      * @param changed services that the source said have changed: copied first, see {@link Tail}
      */
-    Drained run(StackPosition sealed, DirtyServices changed) {
+    Drained run(StackPosition sealed, DirtyServices changed, Quarantine quarantine) {
         String problem = "no time was left to drain";
         waits.reach(Failpoint.DRAIN_BEGUN);
         try {
@@ -62,7 +62,7 @@ final class Drain {
                     return Drained.not(
                             sealed, "some records of a stack cannot be read, see its status");
                 }
-                problem = copyChanged(changed);
+                problem = copyChanged(changed, quarantine);
                 waits.reach(Failpoint.DRAIN_CHANGES_COPIED);
                 if (!problem.isEmpty()) {
                     continue;
@@ -73,7 +73,7 @@ final class Drain {
                     return Drained.not(sealed, plan.because());
                 }
                 waits.reach(Failpoint.DRAIN_PLANNED);
-                Copier copier = new Copier(target, epoch, waits.left(deadlineNanos), waits);
+                Copier copier = new Copier(target, assignment, waits.left(deadlineNanos), waits);
                 List<RegistryCommand> switches = SwitchCopy.missing(source, target);
                 copier.copy(plan.commands());
                 copier.copy(switches);
@@ -109,12 +109,13 @@ final class Drain {
     }
 
     /** Answers what stood in its way; empty if nothing did. */
-    private String copyChanged(DirtyServices changed) throws InterruptedException, Waits.NotInTime {
-        Tail tail = Tail.of(changed.keys(), source, target, limits);
+    private String copyChanged(DirtyServices changed, Quarantine quarantine)
+            throws InterruptedException, Waits.NotInTime {
+        Tail tail = quarantine.tail(changed.keys(), source, target);
         if (tail.tooMany() || tail.commands().isEmpty()) {
             return "";
         }
-        Copier copier = new Copier(target, epoch, waits.left(deadlineNanos), waits);
+        Copier copier = new Copier(target, assignment, waits.left(deadlineNanos), waits);
         copier.copy(tail.commands());
         barrier();
         return copier.problem();

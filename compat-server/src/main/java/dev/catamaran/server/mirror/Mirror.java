@@ -3,11 +3,10 @@ package dev.catamaran.server.mirror;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
-import dev.catamaran.registry.reconcile.Reconcile;
-import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.stack.Checkpoint;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Clockwork;
@@ -45,8 +44,7 @@ public final class Mirror implements AutoCloseable {
     private static final int BATCH = 256;
 
     private final Map<Stack, RegistryStack> stacks;
-    private final ReconcileLimits limits;
-    private final long fullPassNanos;
+
     private final MirrorSettings settings;
     private final Clockwork clockwork;
     private final Waits waits;
@@ -57,10 +55,11 @@ public final class Mirror implements AutoCloseable {
     private volatile Optional<Assignment> assignment = Optional.empty();
     private volatile MirrorStatus status = MirrorStatus.IDLE;
     private volatile PassReport lastPass = PassReport.NONE;
-    private volatile boolean deletesConfirmed;
 
     /** Touched by the thread only. */
     private Progress progress;
+
+    private Quarantine quarantine;
 
     /**
      * A mirror; call {@link #start()} before the first assignment.
@@ -69,8 +68,7 @@ public final class Mirror implements AutoCloseable {
      */
     public Mirror(Map<Stack, RegistryStack> stacks, MirrorSettings settings, Clockwork clockwork) {
         this.stacks = Map.copyOf(stacks);
-        this.limits = settings.limits();
-        this.fullPassNanos = settings.fullPassInterval().toNanos();
+        this.quarantine = new Quarantine(settings.limits());
         this.settings = settings;
         this.clockwork = requireNonNull(clockwork, "clockwork is null");
         this.waits = new Waits(clockwork);
@@ -121,7 +119,8 @@ public final class Mirror implements AutoCloseable {
 
     /** Lets the mass delete that is held back pass, once. */
     public void confirmDeletes() {
-        deletesConfirmed = true;
+        int shown = status.quarantined();
+        thread.execute(() -> quarantine.confirm(Math.min(shown, progress.quarantined)));
     }
 
     /**
@@ -165,6 +164,7 @@ public final class Mirror implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException broken) {
             LOG.error("mirror-turn-failed because=\"{}\"", broken.toString(), broken);
+            assignment.ifPresent(this::publish);
         }
     }
 
@@ -181,7 +181,7 @@ public final class Mirror implements AutoCloseable {
             return;
         }
         boolean whole = stacks.values().stream().allMatch(RegistryStack::complete);
-        if (deletesConfirmed || progress.wantsPass(nowNanos, fullPassNanos, whole)) {
+        if (quarantine.isConfirmed() || progress.wantsPass(nowNanos, settings, whole)) {
             fullPass(now.get());
         } else {
             tail(now.get());
@@ -200,19 +200,22 @@ public final class Mirror implements AutoCloseable {
                         && from.equals(progress.assignment.map(Assignment::from))
                         && now.map(Assignment::term)
                                 .equals(progress.assignment.map(Assignment::term));
-        if (sameWork) {
-            progress.assignment = now;
-        } else {
+        if (!sameWork) {
+            quarantine = new Quarantine(settings.limits());
             dirty.clear();
             lastPass = PassReport.NONE;
             progress = Progress.none(clockwork.nanoTime());
-            progress.assignment = now;
         }
+        progress.assignment = now;
+        progress.moved = true;
         clockwork.reach(Failpoint.MIRROR_ASSIGNED);
         LOG.info("mirror assignment={}", now.map(Assignment::toString).orElse("none"));
     }
 
     private void tail(Assignment now) throws InterruptedException {
+        if (quarantine.isNear(stack(now.from()), stack(now.to()))) {
+            dirty.hurry();
+        }
         Duration linger = settings.lingerAfter(progress.lastBatch);
         Map<ServiceKey, Long> taken = dirty.takeDue(BATCH, linger, clockwork.nanoTime());
         if (taken.isEmpty()) {
@@ -228,7 +231,7 @@ public final class Mirror implements AutoCloseable {
             return;
         }
         clockwork.reach(Failpoint.TAIL_TARGET_REACHED);
-        Tail tail = Tail.of(taken.keySet(), stack(now.from()), stack(now.to()), limits);
+        Tail tail = quarantine.tail(taken.keySet(), stack(now.from()), stack(now.to()));
         progress.partial |= !tail.whole();
         progress.lastBatch = tail.commands().size();
         if (tail.tooMany()) {
@@ -237,7 +240,7 @@ public final class Mirror implements AutoCloseable {
             progress.complete = false;
             return;
         }
-        Copier copier = new Copier(stack(now.to()), now.epoch(), COPY, waits);
+        Copier copier = new Copier(stack(now.to()), now, COPY, waits);
         copier.copy(tail.commands());
         clockwork.reach(Failpoint.TAIL_COPIED);
         settle(copier, taken);
@@ -249,11 +252,11 @@ public final class Mirror implements AutoCloseable {
      */
     private boolean copyChanged(Assignment now) throws InterruptedException {
         Map<ServiceKey, Long> taken = dirty.take(Integer.MAX_VALUE);
-        Tail tail = Tail.of(taken.keySet(), stack(now.from()), stack(now.to()), limits);
+        Tail tail = quarantine.tail(taken.keySet(), stack(now.from()), stack(now.to()));
         if (tail.tooMany()) {
             return true;
         }
-        Copier copier = new Copier(stack(now.to()), now.epoch(), COPY, waits);
+        Copier copier = new Copier(stack(now.to()), now, COPY, waits);
         copier.copy(tail.commands());
         settle(copier, taken);
         return copier.whole();
@@ -277,11 +280,12 @@ public final class Mirror implements AutoCloseable {
     }
 
     private void fullPass(Assignment now) throws InterruptedException {
-        boolean confirmed = deletesConfirmed;
+
         clockwork.reach(Failpoint.PASS_BEGUN);
         progress.passing = progress.passing.or(() -> Optional.of(clockwork.nanoTime()));
+        StackPosition from;
         try {
-            waits.get(stack(now.from()).barrier(BARRIER), BARRIER);
+            from = waits.get(stack(now.from()).barrier(BARRIER), BARRIER);
             clockwork.reach(Failpoint.PASS_SOURCE_REACHED);
             waits.get(stack(now.to()).barrier(BARRIER), BARRIER);
             clockwork.reach(Failpoint.PASS_TARGET_REACHED);
@@ -298,14 +302,9 @@ public final class Mirror implements AutoCloseable {
         Map<ServiceKey, Long> taken = dirty.take(Integer.MAX_VALUE);
         RegistryStack.Copy source = stack(now.from()).copy();
         RegistryStack.Copy target = stack(now.to()).copy();
-        ReconcilePlan<RegistryCommand> plan =
-                Reconcile.all(
-                        source.table(),
-                        source.complete(),
-                        target.table(),
-                        confirmed ? ReconcileLimits.CONFIRMED : limits);
+        ReconcilePlan<RegistryCommand> plan = quarantine.pass(source, target);
         clockwork.reach(Failpoint.PASS_PLANNED);
-        Copier copier = new Copier(stack(now.to()), now.epoch(), COPY, waits);
+        Copier copier = new Copier(stack(now.to()), now, COPY, waits);
         copier.copy(plan.commands());
         copier.copy(SwitchCopy.missing(stack(now.from()), stack(now.to())));
         clockwork.reach(Failpoint.PASS_COPIED);
@@ -323,13 +322,17 @@ public final class Mirror implements AutoCloseable {
                     copier.copied());
             return;
         }
-        if (confirmed) {
-            deletesConfirmed = false;
-        }
+        quarantine.passed();
         progress.partial = !source.complete() || !target.complete();
         progress.findings = Unbalanced.findings(stack(now.from()), source.table());
-        lastPass = progress.passed(plan, clockwork.nanoTime(), clockwork.wallMs());
+        Checkpoint reached =
+                new Checkpoint(now.epoch(), from.groups(), source.table().digest().hex());
+        lastPass = progress.passed(plan, reached, clockwork.nanoTime(), clockwork.wallMs());
         clockwork.reach(Failpoint.PASS_ENDED);
+        tell(now, plan, startedNanos);
+    }
+
+    private void tell(Assignment now, ReconcilePlan<?> plan, long startedNanos) {
         if (!plan.isEmpty()) {
             LOG.info(
                     "full-pass from={} epoch={} commands={} quarantined={} tookMs={}"
@@ -353,11 +356,11 @@ public final class Mirror implements AutoCloseable {
                 new Drain(
                         stack(now.get().from()),
                         stack(now.get().to()),
-                        limits,
-                        epoch,
+                        settings.limits(),
+                        now.get(),
                         deadlineNanos,
                         waits);
-        Drained drained = drain.run(sealed, dirty);
+        Drained drained = drain.run(sealed, dirty, quarantine);
         if (drained.equal()) {
             dirty.clear();
         }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.server.stack.Checkpoint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -17,11 +18,17 @@ import java.util.Optional;
  * @param heldBack commands held back, by the kind of their record; of very many only a part is
  *     looked at
  * @param because why something is held back; empty when nothing is
+ * @param reached how far everything is copied; empty if something was left out
  */
-public record PassReport(Optional<Duration> took, Map<CommandKind, Long> heldBack, String because) {
+public record PassReport(
+        Optional<Duration> took,
+        Map<CommandKind, Long> heldBack,
+        String because,
+        Optional<Checkpoint> reached) {
 
     /** None has ended. */
-    public static final PassReport NONE = new PassReport(Optional.empty(), Map.of(), "");
+    public static final PassReport NONE =
+            new PassReport(Optional.empty(), Map.of(), "", Optional.empty());
 
     public PassReport {
         requireNonNull(took, "took is null");
@@ -29,12 +36,19 @@ public record PassReport(Optional<Duration> took, Map<CommandKind, Long> heldBac
         requireNonNull(because, "because is null");
     }
 
-    static PassReport of(ReconcilePlan<RegistryCommand> plan, long begunNanos, long endedNanos) {
+    static PassReport of(
+            ReconcilePlan<RegistryCommand> plan,
+            Optional<Checkpoint> reached,
+            long begunNanos,
+            long endedNanos) {
         Map<CommandKind, Long> held = new EnumMap<>(CommandKind.class);
         plan.quarantined()
                 .forEach(command -> held.merge(CommandKind.of(command), 1L, Math::addExact));
         return new PassReport(
-                Optional.of(Duration.ofNanos(endedNanos - begunNanos)), held, plan.because());
+                Optional.of(Duration.ofNanos(endedNanos - begunNanos)),
+                held,
+                plan.because(),
+                reached);
     }
 
     private static Map<CommandKind, Long> withAll(Map<CommandKind, Long> some) {

@@ -3,6 +3,7 @@ package dev.catamaran.server.mirror;
 import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.server.stack.Checkpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,6 +16,9 @@ final class Progress {
 
     /** Whether removals were left out since the last full pass because a stack was not whole. */
     boolean partial;
+
+    /** Whether the phase has changed since the last full pass. */
+    boolean moved;
 
     long fullPassNanos;
 
@@ -46,13 +50,22 @@ final class Progress {
     record Waiting(int services, long oldestMs) {}
 
     /** Whether everything is to be compared now; {@code whole} is what both stacks say. */
-    boolean wantsPass(long nowNanos, long intervalNanos, boolean whole) {
-        return !complete || (partial && whole) || nowNanos - fullPassNanos > intervalNanos;
+    boolean wantsPass(long nowNanos, MirrorSettings settings, boolean whole) {
+        long intervalNanos = settings.fullPassInterval().toNanos();
+        return !complete || moved || (partial && whole) || nowNanos - fullPassNanos > intervalNanos;
     }
 
     /** A full pass has ended, and this is what it came to. */
-    PassReport passed(ReconcilePlan<RegistryCommand> plan, long nowNanos, long wallMs) {
-        PassReport report = PassReport.of(plan, passing.orElse(nowNanos), nowNanos);
+    PassReport passed(
+            ReconcilePlan<RegistryCommand> plan, Checkpoint reached, long nowNanos, long wallMs) {
+        boolean all = !partial && plan.held() == 0 && findings.stream().noneMatch(Loss::blocking);
+        moved = false;
+        PassReport report =
+                PassReport.of(
+                        plan,
+                        all ? Optional.of(reached) : Optional.empty(),
+                        passing.orElse(nowNanos),
+                        nowNanos);
         complete = true;
         fullPassNanos = nowNanos;
         fullPassAtMs = OptionalLong.of(wallMs);

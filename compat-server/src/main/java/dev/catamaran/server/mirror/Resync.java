@@ -127,7 +127,7 @@ public final class Resync {
         for (ServiceKey key : work.services.subList(from, end)) {
             commands.addAll(work.plan(key).commands());
         }
-        Copier copier = new Copier(work.target(), work.assignment.epoch(), COPY, mirror.waits());
+        Copier copier = new Copier(work.target(), work.assignment, COPY, mirror.waits());
         copier.copy(commands);
         if (!copier.whole()) {
             answer.complete(work.done(copier.problem()));

@@ -1,13 +1,13 @@
 package dev.catamaran.server.mirror;
 
 import dev.catamaran.registry.reconcile.Reconcile;
-import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.RegistryStack;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What copies the services of which the source said that they changed. What such a change removed
@@ -29,7 +29,8 @@ record Tail(List<RegistryCommand> commands, boolean tooMany, boolean whole) {
             Collection<ServiceKey> changed,
             RegistryStack source,
             RegistryStack target,
-            ReconcileLimits limits) {
+            int maxDeletes,
+            Predicate<RegistryCommand> heldBack) {
         RegistryStack.Copy from = source.copy();
         RegistryStack.Copy to = target.copy();
         List<RegistryCommand> commands = new ArrayList<>();
@@ -38,8 +39,9 @@ record Tail(List<RegistryCommand> commands, boolean tooMany, boolean whole) {
                     Reconcile.service(from.table().entry(key), to.table().entry(key));
             commands.addAll(from.complete() ? all : Reconcile.withoutRemovals(all));
         }
+        commands.removeIf(command -> deletes(command) && heldBack.test(command));
         long deletes = commands.stream().filter(Tail::deletes).count();
-        return new Tail(commands, deletes > limits.maxDeletes(), from.complete() && to.complete());
+        return new Tail(commands, deletes > maxDeletes, from.complete() && to.complete());
     }
 
     static boolean deletes(RegistryCommand command) {

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -26,6 +28,11 @@ public final class AuditDesk {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration FORWARD = Duration.ofSeconds(5);
     private static final int OK = 200;
+
+    /** Together longer than an election. */
+    private static final int TRIES = 8;
+
+    private static final Executor LATER = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
 
     private final AuditTrail trail;
     private final TransitionGroup group;
@@ -69,12 +76,26 @@ public final class AuditDesk {
             Optional<Caller> caller,
             String what,
             Map<String, String> details) {
-        AuditNote note = note(kind, caller, what, details);
+        tell(note(kind, caller, what, details), TRIES);
+    }
+
+    /** A note whose answer was lost may be on record twice, which is better than not at all. */
+    private void tell(AuditNote note, int tries) {
         send(note)
                 .whenComplete(
                         (recorded, failure) -> {
-                            if (failure != null || !recorded) {
-                                LOG.warn("not-on-record note={} because={}", note, failure);
+                            if (failure == null && recorded) {
+                                return;
+                            }
+                            if (tries == TRIES || tries == 1) {
+                                LOG.warn(
+                                        "not-on-record note={} triesLeft={} because={}",
+                                        note,
+                                        tries - 1,
+                                        String.valueOf(failure));
+                            }
+                            if (tries > 1) {
+                                LATER.execute(() -> tell(note, tries - 1));
                             }
                         });
     }

@@ -120,7 +120,7 @@ public final class ProofDesk {
             WayBack.Word word = one.getValue();
             found.add(
                     word.trouble().isEmpty()
-                            ? reason("way-back", one.getKey(), word.text(), "nothing to do")
+                            ? reason("way-back", one.getKey(), word.text(), advice(word))
                             : reason(
                                     "way-back-differs",
                                     one.getKey(),
@@ -129,6 +129,12 @@ public final class ProofDesk {
                                             + " server on this member's home"));
         }
         return found;
+    }
+
+    private static String advice(WayBack.Word word) {
+        return word.ageMs().isPresent()
+                ? "nothing to do"
+                : "wait until it is, before a 1.x server is started on this member's home";
     }
 
     private ObjectNode differs(Copies.Place place, long sinceMs, CopiesCheck.Report report) {

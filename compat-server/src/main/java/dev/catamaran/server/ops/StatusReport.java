@@ -15,6 +15,7 @@ import dev.catamaran.server.mirror.Mirror;
 import dev.catamaran.server.mirror.MirrorStatus;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackStatus;
+import dev.catamaran.server.transition.AuditTrail;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionView;
 import dev.catamaran.server.transition.TransitionWatch;
@@ -47,6 +48,7 @@ public final class StatusReport implements Readiness {
     private final TransitionGroup group;
     private final Map<Stack, RegistryStack> stacks;
     private final Mirror mirror;
+    private final AuditTrail trail;
     private final ReadView reads;
     private final WriteService writes;
 
@@ -61,6 +63,7 @@ public final class StatusReport implements Readiness {
      * @param group who decides
      * @param stacks both stacks by id
      * @param mirror this member's mirror
+     * @param trail holds the last checkpoint of any mirror
      * @param reads what is read from
      * @param writes how many writes wait
      */
@@ -73,6 +76,7 @@ public final class StatusReport implements Readiness {
             TransitionGroup group,
             Map<Stack, RegistryStack> stacks,
             Mirror mirror,
+            AuditTrail trail,
             ReadView reads,
             WriteService writes) {
         this.members = requireNonNull(members, "members is null");
@@ -82,6 +86,7 @@ public final class StatusReport implements Readiness {
         this.watch = requireNonNull(watch, "watch is null");
         this.group = requireNonNull(group, "group is null");
         this.stacks = Map.copyOf(stacks);
+        this.trail = requireNonNull(trail, "trail is null");
         this.mirror = requireNonNull(mirror, "mirror is null");
         this.reads = requireNonNull(reads, "reads is null");
         this.writes = requireNonNull(writes, "writes is null");
@@ -260,6 +265,7 @@ public final class StatusReport implements Readiness {
                         ? Instant.ofEpochMilli(status.fullPassAtMs().getAsLong()).toString()
                         : null);
         node.put("epoch", status.epoch());
+        node.set("checkpoint", JSON.valueToTree(trail.checkpoint().orElse(null)));
         node.put("copied", status.copied());
         node.put("failed", status.failed());
         node.put("quarantined", status.quarantined());

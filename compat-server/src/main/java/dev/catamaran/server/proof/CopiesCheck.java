@@ -51,6 +51,11 @@ public final class CopiesCheck {
 
     private volatile Report report = Report.NONE;
 
+    /** Touched by one look at a time. */
+    private Copies byDigests = Copies.UNSEEN;
+
+    private BusyServices busy = new BusyServices();
+
     /**
      * What is known of all members' copies.
      *
@@ -103,6 +108,8 @@ public final class CopiesCheck {
     public void look() {
         if (!decides.getAsBoolean()) {
             report = Report.NONE;
+            byDigests = Copies.UNSEEN;
+            busy = new BusyServices();
             return;
         }
         Map<Stack, RegistryTable> tables = own.tables();
@@ -127,9 +134,29 @@ public final class CopiesCheck {
                     answer.wayBack().ifPresent(word -> wayBack.put(member, word));
                 });
         Copies before = report.copies();
-        Copies next = before.next(digests, members.self(), wallMs.getAsLong());
-        report = new Report(next, records(next), wayBack);
-        tell(before, next);
+        byDigests = byDigests.next(digests, members.self(), wallMs.getAsLong());
+        report = withRecords(wayBack);
+        tell(before, report.copies());
+    }
+
+    private Report withRecords(SortedMap<String, WayBack.Word> wayBack) {
+        SortedMap<Place, String> records = records(byDigests);
+        SortedMap<Place, Lasting.Stood> seen = new TreeMap<>(byDigests.differing().seen());
+        List<Place> moving =
+                seen.entrySet().stream()
+                        .filter(one -> one.getValue().looks() == 1)
+                        .map(Map.Entry::getKey)
+                        .toList();
+        busy.look(moving, this::recordsOfAll, wallMs.getAsLong())
+                .forEach(
+                        (place, found) -> {
+                            seen.put(place, new Lasting.Stood("", found.sinceMs(), Lasting.LOOKS));
+                            records.put(place, found.record());
+                        });
+        return new Report(
+                new Copies(byDigests.lookedAtMs(), byDigests.members(), new Lasting<>(seen)),
+                records,
+                wayBack);
     }
 
     private SortedMap<String, CopyForm.Answer> ask(Map<Stack, RegistryTable> tables) {
@@ -178,20 +205,28 @@ public final class CopiesCheck {
                                 .filter(member -> !member.equals(members.self()))
                                 .findFirst()
                         : Optional.of(place.member());
-        if (other.isEmpty()) {
-            return Optional.empty();
+        return other.flatMap(member -> recordsAt(member, place))
+                .flatMap(there -> first(recordsAt(members.self(), place).orElseThrow(), there));
+    }
+
+    private Map<String, SortedMap<String, String>> recordsOfAll(Place place) {
+        Map<String, SortedMap<String, String>> all = new TreeMap<>();
+        for (String member : byDigests.members()) {
+            recordsAt(member, place).ifPresent(told -> all.put(member, told));
         }
-        SortedMap<String, String> here =
-                CopyForm.readRecords(
-                        own.records(CopyForm.word(place.stack()), place.service().text())
-                                .getBytes(StandardCharsets.UTF_8));
-        return client.send("GET", other.get(), query(place), "application/json", NO_BODY, PATIENCE)
-                .handle(
-                        (response, failure) ->
-                                failure == null && response.status() == OK
-                                        ? first(here, CopyForm.readRecords(response.body()))
-                                        : Optional.<String>empty())
-                .join();
+        return all;
+    }
+
+    private Optional<SortedMap<String, String>> recordsAt(String member, Place place) {
+        if (member.equals(members.self())) {
+            String here = own.records(CopyForm.word(place.stack()), place.service().text());
+            return Optional.of(CopyForm.readRecords(here.getBytes(StandardCharsets.UTF_8)));
+        }
+        return client.send("GET", member, query(place), "application/json", NO_BODY, PATIENCE)
+                .handle((response, failure) -> Optional.ofNullable(response))
+                .join()
+                .filter(response -> response.status() == OK)
+                .map(response -> CopyForm.readRecords(response.body()));
     }
 
     private static String query(Place place) {

@@ -2,19 +2,19 @@ package dev.catamaran.server.proof;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.registry.digest.Digest;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
-import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.stack.legacy.LoadedHome.Loaded;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,13 +25,13 @@ import java.util.TreeMap;
  * @param epoch epoch it is about
  * @param lookedAtMs when the home was last looked at, in epoch milliseconds; empty before the first
  *     look
- * @param verifiedAtMs when it last held everything, as far as it was not just being changed
+ * @param verifiedAtMs the last moment of which it is known to hold everything, or something newer
  * @param records how many records the primary had then
  * @param verified how many of them the home held to the letter
  * @param first the first difference that has come to stay; empty if there is none
  * @param since when it was first seen, in epoch milliseconds
  * @param troubles what a 1.x server would stumble over, by file
- * @param differing what differed in the last look
+ * @param differing what the home held where it differed in the last look, by record and field
  */
 public record WayBack(
         long epoch,
@@ -42,12 +42,11 @@ public record WayBack(
         Optional<Difference> first,
         OptionalLong since,
         SortedMap<String, String> troubles,
-        Lasting<ServiceKey> differing) {
+        Lasting<String> differing) {
 
-    /** More differing services are not followed: the first is what counts. */
-    private static final int MOST = 1_000;
+    /** More differences are not followed, and nothing is verified while there are so many. */
+    private static final int MOST = 50_000;
 
-    private static final String NONE = "none";
     private static final String SWITCHES = "switches";
 
     public WayBack {
@@ -76,75 +75,70 @@ public record WayBack(
     /**
      * One look.
      *
-     * @param before the primary before the home was read
      * @param home what was read
      * @param after the primary afterwards
      * @param switches the primary's switches
      */
-    record Look(
-            RegistryTable before,
-            Loaded home,
-            RegistryTable after,
-            Optional<SwitchRecord> switches) {}
+    record Look(Loaded home, RegistryTable after, Optional<SwitchRecord> switches) {}
 
-    /** What is known after a look that ended at {@code nowMs}. */
+    /**
+     * What is known after a look that ended at {@code nowMs}. While clients write, the home is
+     * always a little behind. Then a look proves the one before it: each record that differed has
+     * moved on in the home since.
+     */
     WayBack next(Look look, long nowMs) {
-        Lasting<ServiceKey> now = differing.next(differing(look), nowMs);
-        SortedMap<ServiceKey, Long> staying = now.counting();
-        boolean whole = now.seen().isEmpty() && look.home().troubles().isEmpty();
-        Optional<ServiceKey> firstKey = staying.keySet().stream().findFirst();
+        List<Difference> found = differences(look);
+        Map<String, String> inHome = new HashMap<>();
+        found.forEach(one -> inHome.put(place(one), one.left()));
+        Lasting<String> now = differing.next(inHome, nowMs);
+        SortedMap<String, Long> staying = now.counting();
+        Optional<Difference> stays =
+                found.stream().filter(one -> staying.containsKey(place(one))).findFirst();
         int total = look.after().recordCount();
         int most = total + look.home().table().recordCount();
         int wrong = look.home().table().differingRecords(look.after(), most).size();
         return new WayBack(
                 epoch,
                 OptionalLong.of(nowMs),
-                whole ? OptionalLong.of(nowMs) : verifiedAtMs,
+                look.home().troubles().isEmpty() ? verifiedAt(now, nowMs) : verifiedAtMs,
                 total,
                 Math.max(0, total - wrong),
-                firstKey.flatMap(key -> difference(look, key)),
-                firstKey.isPresent()
-                        ? OptionalLong.of(requireNonNull(staying.get(firstKey.get())))
-                        : OptionalLong.empty(),
+                stays,
+                stays.stream().mapToLong(one -> requireNonNull(staying.get(place(one)))).findAny(),
                 look.home().troubles(),
                 now);
     }
 
-    /** What differs although the primary did not change while the home was read. */
-    private static Map<ServiceKey, String> differing(Look look) {
-        Set<ServiceKey> moving = new HashSet<>(look.before().differing(look.after(), MOST));
-        RegistryTable home = look.home().table();
-        Map<ServiceKey, String> found = new TreeMap<>();
-        for (ServiceKey key : home.differing(look.after(), MOST)) {
-            if (!moving.contains(key)) {
-                found.put(key, text(home.digest(key)) + " " + text(look.after().digest(key)));
-            }
+    private OptionalLong verifiedAt(Lasting<String> now, long nowMs) {
+        if (now.seen().isEmpty()) {
+            return OptionalLong.of(nowMs);
         }
-        switches(look).ifPresent(sides -> found.put(SwitchRecord.KEY, sides));
-        return found;
+        boolean allFollowed = Math.max(now.seen().size(), differing.seen().size()) < MOST;
+        boolean movedOn = now.seen().values().stream().allMatch(one -> one.looks() == 1);
+        return allFollowed && movedOn && troubles.isEmpty() ? lookedAtMs : verifiedAtMs;
     }
 
-    private static String text(Optional<Digest> digest) {
-        return digest.map(Digest::hex).orElse(NONE);
+    private static String place(Difference one) {
+        return one.service() + " " + one.record() + " " + one.kind() + " " + one.field();
     }
 
-    private static Optional<String> switches(Look look) {
+    private static List<Difference> differences(Look look) {
+        List<Difference> found =
+                new ArrayList<>(Diff.between(look.home().table(), look.after(), MOST));
         SwitchRecord home = look.home().switches().orElse(SwitchRecord.DEFAULTS);
-        return look.switches()
-                .filter(wanted -> !wanted.sameAs(home))
-                .map(wanted -> home + " " + wanted);
-    }
-
-    private static Optional<Difference> difference(Look look, ServiceKey key) {
-        if (key.equals(SwitchRecord.KEY)) {
-            return Optional.of(new Difference(key, SWITCHES, Difference.Kind.CHANGED, "", "", ""));
+        if (look.switches().filter(wanted -> !wanted.sameAs(home)).isPresent()) {
+            found.add(
+                    new Difference(
+                            SwitchRecord.KEY,
+                            SWITCHES,
+                            Difference.Kind.CHANGED,
+                            "",
+                            home.toString(),
+                            ""));
         }
-        return Diff.between(only(look.home().table(), key), only(look.after(), key), 1).stream()
-                .findFirst();
-    }
-
-    private static RegistryTable only(RegistryTable table, ServiceKey key) {
-        return RegistryTable.of(table.entry(key).stream().toList());
+        // a service that is missing says more than its first instance
+        found.sort(Comparator.comparing(one -> !one.record().equals("service")));
+        return found;
     }
 
     /** Whether everything was there once, and nothing has come to be missing since. */

@@ -100,7 +100,7 @@ public final class WayBackCheck {
         } catch (IOException failure) {
             loading.trouble("data", "cannot be read or written: " + failure.getMessage());
         }
-        WayBack.Look look = new WayBack.Look(begun, loading.end(), jraft.table(), jraft.switches());
+        WayBack.Look look = new WayBack.Look(loading.end(), jraft.table(), jraft.switches());
         WayBack now = before.next(look, wallMs.getAsLong());
         known = Optional.of(now);
         tell(now.trouble());

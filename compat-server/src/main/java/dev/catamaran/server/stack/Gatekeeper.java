@@ -35,6 +35,7 @@ public final class Gatekeeper {
     private final Clockwork clockwork;
 
     private final Set<Taken> inFlight = new HashSet<>();
+    private final TermFence terms = new TermFence();
     private long sealedBelow;
     private @Nullable Confirmation confirmation;
 
@@ -113,7 +114,9 @@ public final class Gatekeeper {
         WriteOrigin sender =
                 origin.orElseGet(
                         () -> new WriteOrigin(WriteOrigin.Kind.CLIENT, view.upgrade().epoch()));
-        Optional<String> refusal = Gate.refusal(stack, view, sender, sealedBelow);
+        Optional<String> refusal =
+                Gate.refusal(stack, view, sender, sealedBelow)
+                        .or(() -> terms.refusal(sender, watch.term()));
         if (refusal.isEmpty()) {
             clockwork.reach(Failpoint.WRITE_PROPOSING);
             propose.run();

@@ -1,5 +1,7 @@
 package dev.catamaran.server.transition;
 
+import dev.catamaran.server.stack.Checkpoint;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The audit in the transition group, seen from one member. */
@@ -14,4 +16,14 @@ public interface AuditTrail {
      * exceptionally if that is unknown.
      */
     CompletableFuture<Boolean> record(AuditNote note);
+
+    /**
+     * The mirror's last checkpoint in this member's copy. It stands beside the chain, not in it.
+     */
+    Optional<Checkpoint> checkpoint();
+
+    /**
+     * Has a checkpoint take the place of the last, if this member leads; {@link #checkpoint} tells.
+     */
+    void commit(Checkpoint next);
 }

@@ -96,6 +96,11 @@ public final class TransitionKeeper implements TransitionWatch, AutoCloseable {
         return view;
     }
 
+    @Override
+    public long term() {
+        return group.term();
+    }
+
     /** The whole state behind the view, as this member has saved it. */
     public TransitionState lastApplied() {
         TransitionState applied = group.applied();

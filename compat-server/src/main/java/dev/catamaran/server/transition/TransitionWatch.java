@@ -25,4 +25,9 @@ public interface TransitionWatch {
 
     /** Calls {@code listener} after each change of the view. */
     void onChange(Consumer<TransitionView> listener);
+
+    /** Term of the last leader of the transition group that this member has heard; 0 if none. */
+    default long term() {
+        return 0;
+    }
 }

@@ -63,7 +63,7 @@ class MirrorTest {
 
         assertThat(jraft.origins())
                 .isNotEmpty()
-                .containsOnly(new WriteOrigin(WriteOrigin.Kind.MIRROR, 1));
+                .containsOnly(new WriteOrigin(WriteOrigin.Kind.MIRROR, 1, 1));
         await().until(() -> mirror.status().lagRecords() == 0);
     }
 

@@ -108,6 +108,25 @@ class CopiesCheckTest {
     }
 
     @Test
+    void aLostRecordIsNamedThoughItsServiceAndManyOthersChangeAllTheTime() {
+        member(A).legacy().put(put("orders", 81, 1));
+        member(B).legacy().put(put("orders", 81, 1));
+        for (int write = 2; write < 22; write++) {
+            for (int n = 0; n < 40; n++) {
+                String service = n == 0 ? "orders" : "busy-" + n;
+                member(A).legacy().put(put(service, 80, write + 1));
+                member(B).legacy().put(put(service, 80, write));
+                member(C).legacy().put(put(service, 80, write));
+            }
+            look(1);
+        }
+
+        Place place = new Place(C, Stack.LEGACY, ORDERS);
+        assertThat(check.report().copies().counting()).containsOnlyKeys(place);
+        assertThat(check.report().records()).containsEntry(place, "instance 10.0.0.1:81#DEFAULT");
+    }
+
+    @Test
     void whoDoesNotAnswerOrIsNotWholeIsLeftOut() {
         member(B).jraft().complete(false);
         members.remove(C);

@@ -90,12 +90,25 @@ class WayBackCheckTest {
     }
 
     @Test
-    void whatIsWrittenWithoutEndIsNoDifference() {
+    void aHomeThatIsAlwaysALittleBehindIsVerifiedAsOfTheLookBefore() {
         for (int write = 2; write < 12; write++) {
-            double weight = write;
-            whileRead = () -> jraft.put(instance(ORDERS, 80, weight));
-            assertThat(look(1).good()).isTrue();
+            write(ORDERS, write);
+            jraft.put(instance(ORDERS, 80, write));
+            WayBack known = look(1);
+
+            assertThat(known.trouble()).isEmpty();
+            assertThat(known.verifiedAtMs().orElse(0)).isEqualTo(nowMs.get() - 2_000);
         }
+    }
+
+    @Test
+    void whatIsWrittenWithoutEndAndNeverArrivesIsNamed() {
+        whileRead = () -> jraft.put(instance(ORDERS, 80, (double) nowMs.get()));
+
+        WayBack known = look(Lasting.LOOKS);
+
+        assertThat(known.verifiedAtMs()).isEmpty();
+        assertThat(known.trouble()).contains("10.0.0.1:80");
     }
 
     @Test

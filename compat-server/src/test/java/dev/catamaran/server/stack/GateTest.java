@@ -76,6 +76,19 @@ class GateTest {
         assertThat(Gate.refusal(Stack.JRAFT, unsure, CLIENT, 0)).isPresent();
     }
 
+    @Test
+    void aMirrorIsRefusedOnceItsSuccessorHasWrittenOrWasHeardOf() {
+        TermFence fence = new TermFence();
+        WriteOrigin first = new WriteOrigin(Kind.MIRROR, 5, 1);
+        WriteOrigin second = new WriteOrigin(Kind.MIRROR, 5, 2);
+
+        assertThat(fence.refusal(first, 1)).isEmpty();
+        assertThat(fence.refusal(second, 1)).isEmpty();
+        assertThat(fence.refusal(first, 1)).isPresent();
+        assertThat(fence.refusal(second, 3)).isPresent();
+        assertThat(fence.refusal(CLIENT, 3)).isEmpty();
+    }
+
     private static boolean allowed(
             Stack stack, UpgradeState state, WriteOrigin origin, long sealed) {
         TransitionView view = new TransitionView(state, StackPosition.NONE, Knowledge.APPLIED);

@@ -2,6 +2,7 @@ package dev.catamaran.server.stack.jraft;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.stack.Checkpoint;
 import dev.catamaran.server.transition.AuditChain;
 import dev.catamaran.server.transition.AuditNote;
 import dev.catamaran.server.transition.AuditTrail;
@@ -31,5 +32,15 @@ final class JRaftAuditTrail implements AuditTrail {
                 ? CompletableFuture.completedFuture(false)
                 : group.propose(state.entry(note), term.get())
                         .thenCompose(JRaftTransitionGroup::outcome);
+    }
+
+    @Override
+    public Optional<Checkpoint> checkpoint() {
+        return state.checkpoint();
+    }
+
+    @Override
+    public void commit(Checkpoint next) {
+        group.leaderTerm().ifPresent(term -> group.propose(state.entry(next), term));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 final class Origins {
 
     private static final String EPOCH = "catamaran.epoch";
+    private static final String TERM = "catamaran.term";
     private static final String KIND = "catamaran.origin";
     private static final String CONDITION = "catamaran.if";
 
@@ -20,6 +21,7 @@ final class Origins {
     static WriteRequest put(WriteRequest request, WriteOrigin origin) {
         return request.toBuilder()
                 .putExtendInfo(EPOCH, Long.toString(origin.epoch()))
+                .putExtendInfo(TERM, Long.toString(origin.term()))
                 .putExtendInfo(KIND, origin.kind().name())
                 .build();
     }
@@ -40,7 +42,11 @@ final class Origins {
             return Optional.empty();
         }
         WriteOrigin.Kind kind = WriteOrigin.Kind.valueOf(info.getOrDefault(KIND, ""));
-        return Optional.of(new WriteOrigin(kind, Long.parseLong(info.getOrDefault(EPOCH, ""))));
+        return Optional.of(
+                new WriteOrigin(
+                        kind,
+                        Long.parseLong(info.getOrDefault(EPOCH, "")),
+                        Long.parseLong(info.getOrDefault(TERM, "0"))));
     }
 
     /** The condition; empty text for none. */

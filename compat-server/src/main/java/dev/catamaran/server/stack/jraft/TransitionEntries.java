@@ -3,7 +3,9 @@ package dev.catamaran.server.stack.jraft;
 import dev.catamaran.judgement.Fence;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.server.stack.Checkpoint;
 import dev.catamaran.server.stack.StackPosition;
+import dev.catamaran.server.stack.jraft.GroupState.UnreadableEntryException;
 import dev.catamaran.server.transition.AuditChain;
 import dev.catamaran.server.transition.AuditText;
 import dev.catamaran.server.transition.Move;
@@ -40,7 +42,7 @@ final class TransitionEntries {
      * @param moves oldest first; at least one
      * @param audit what is on record
      */
-    record Snapshot(List<Move> moves, AuditChain audit) {
+    record Snapshot(List<Move> moves, AuditChain audit, Optional<Checkpoint> checkpoint) {
         Snapshot {
             moves = List.copyOf(moves);
         }
@@ -50,12 +52,17 @@ final class TransitionEntries {
         return mapper.writeValueAsBytes(json(move));
     }
 
+    byte[] encode(Checkpoint checkpoint) {
+        return mapper.writeValueAsBytes(checkpoint);
+    }
+
     byte[] encode(Snapshot snapshot) {
         List<Move> moves = snapshot.moves();
         ObjectNode json = json(moves.get(moves.size() - 1));
         json.put("format", FORMAT);
         ArrayNode before = json.putArray(HISTORY);
         moves.subList(0, moves.size() - 1).forEach(move -> before.add(json(move)));
+        snapshot.checkpoint().ifPresent(last -> json.putPOJO("checkpoint", last));
         ObjectNode audit = json.putObject(AUDIT);
         audit.put("cut", snapshot.audit().cut());
         audit.put("cutHash", snapshot.audit().cutHash());
@@ -111,7 +118,19 @@ final class TransitionEntries {
             moves.add(move(before));
         }
         moves.add(move(json));
-        return new Snapshot(moves, json.has(AUDIT) ? audit(json.path(AUDIT)) : auditOf(moves));
+        return new Snapshot(
+                moves,
+                json.has(AUDIT) ? audit(json.path(AUDIT)) : auditOf(moves),
+                json.optional("checkpoint")
+                        .map(last -> mapper.treeToValue(last, Checkpoint.class)));
+    }
+
+    Checkpoint decodeCheckpoint(String json) throws UnreadableEntryException {
+        try {
+            return mapper.readValue(json, Checkpoint.class);
+        } catch (JacksonException e) {
+            throw new UnreadableEntryException("no checkpoint: " + e.getOriginalMessage());
+        }
     }
 
     /** The audit as it would be if these moves had been made with one. */

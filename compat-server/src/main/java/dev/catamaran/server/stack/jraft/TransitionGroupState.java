@@ -2,6 +2,7 @@ package dev.catamaran.server.stack.jraft;
 
 import com.alibaba.nacos.consistency.entity.WriteRequest;
 import com.google.protobuf.ByteString;
+import dev.catamaran.server.stack.Checkpoint;
 import dev.catamaran.server.stack.jraft.TransitionEntries.Snapshot;
 import dev.catamaran.server.transition.AuditChain;
 import dev.catamaran.server.transition.AuditNote;
@@ -11,6 +12,7 @@ import dev.catamaran.server.transition.TransitionState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -28,6 +30,9 @@ final class TransitionGroupState implements GroupState {
 
     /** Puts a note on record and moves nothing. Versions without an audit skip such entries. */
     static final String NOTE = "AUDIT";
+
+    /** Tells how far the mirror has come. Versions that do not know it skip such entries. */
+    private static final String CHECKPOINT = "CHECKPOINT";
 
     /** No note of ours is longer; see {@link AuditText}. */
     private static final int LONGEST_NOTE = 65_536;
@@ -47,6 +52,12 @@ final class TransitionGroupState implements GroupState {
     private volatile List<Move> history = List.of(new Move(TransitionState.START, 0, ""));
 
     private volatile AuditChain audit = AuditChain.EMPTY;
+
+    private volatile Optional<Checkpoint> checkpoint = Optional.empty();
+
+    Optional<Checkpoint> checkpoint() {
+        return checkpoint;
+    }
 
     /** What is on record. */
     AuditChain audit() {
@@ -70,6 +81,10 @@ final class TransitionGroupState implements GroupState {
         return Payloads.request(Groups.TRANSITION, OPERATION, entries.encode(next));
     }
 
+    WriteRequest entry(Checkpoint next) {
+        return Payloads.request(Groups.TRANSITION, CHECKPOINT, entries.encode(next));
+    }
+
     WriteRequest entry(AuditNote note) {
         byte[] text = AuditText.of(note).getBytes(StandardCharsets.UTF_8);
         return Payloads.request(Groups.TRANSITION, NOTE, text);
@@ -79,6 +94,10 @@ final class TransitionGroupState implements GroupState {
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
         if (request.getOperation().equals(NOTE)) {
             audit = audit.with(note(request.getData()));
+            return "";
+        }
+        if (request.getOperation().equals(CHECKPOINT)) {
+            checkpoint = Optional.of(entries.decodeCheckpoint(note(request.getData())));
             return "";
         }
         if (!request.getOperation().equals(OPERATION)) {
@@ -124,7 +143,7 @@ final class TransitionGroupState implements GroupState {
 
     @Override
     public Callable<SnapshotFile> capture() {
-        Snapshot captured = new Snapshot(history, audit);
+        Snapshot captured = new Snapshot(history, audit, checkpoint);
         return () -> new SnapshotFile(entries.encode(captured), "");
     }
 
@@ -137,6 +156,7 @@ final class TransitionGroupState implements GroupState {
     public void load(SnapshotFile file) throws IOException {
         Snapshot loaded = entries.decodeSnapshot(file.bytes());
         audit = loaded.audit();
+        checkpoint = loaded.checkpoint();
         if (!loaded.moves().equals(history)) {
             publish(loaded.moves());
         }

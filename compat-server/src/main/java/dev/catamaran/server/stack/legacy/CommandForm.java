@@ -63,7 +63,9 @@ final class CommandForm {
 
     static byte[] encode(RegistryCommand command, WriteOrigin origin) {
         ObjectNode json = MAPPER.createObjectNode();
-        json.put("from", origin.kind().name()).put("epoch", origin.epoch());
+        json.put("from", origin.kind().name())
+                .put("epoch", origin.epoch())
+                .put("term", origin.term());
         json.put("command", command.getClass().getSimpleName());
         json.put("namespace", command.service().namespace());
         json.put("group", command.service().group());
@@ -139,7 +141,12 @@ final class CommandForm {
                     case "MIRROR" -> WriteOrigin.Kind.MIRROR;
                     default -> throw new DecodeException("is not known", "from");
                 };
-        return new Order(command(json), new WriteOrigin(kind, json.path("epoch").asLong(-1)));
+        return new Order(
+                command(json),
+                new WriteOrigin(
+                        kind,
+                        json.path("epoch").asLong(-1),
+                        json.path("term").asLong(WriteOrigin.NO_TERM)));
     }
 
     private static RegistryCommand command(JsonNode json) {

@@ -12,6 +12,7 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.server.stack.Gate;
+import dev.catamaran.server.stack.TermFence;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.transition.TransitionView;
@@ -49,6 +50,7 @@ final class LeaderDesk {
 
     private final ServiceBatches batches = new ServiceBatches();
     private final AtomicInteger queued = new AtomicInteger();
+    private final TermFence terms = new TermFence();
     private final RaftLoop loop;
     private final LegacyTable table;
     private final TransitionWatch watch;
@@ -353,6 +355,7 @@ final class LeaderDesk {
                         || nothingIsDecidedWithoutThis(state.get());
         return confirmed
                 ? Gate.refusal(Stack.LEGACY, watch.view(), origin, sealedBelow)
+                        .or(() -> terms.refusal(origin, watch.term()))
                 : Optional.of("the leader has not confirmed the epoch since it was elected");
     }
 

@@ -54,7 +54,7 @@ class JRaftStackTest {
 
     private static final long EPOCH = 7;
     private static final WriteOrigin CLIENT = new WriteOrigin(Kind.CLIENT, EPOCH);
-    private static final WriteOrigin MIRROR = new WriteOrigin(Kind.MIRROR, EPOCH);
+    private static final WriteOrigin MIRROR = new WriteOrigin(Kind.MIRROR, EPOCH, 5);
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
     private static final UpgradeState JRAFT = FixedWatch.in(Phase.JRAFT, EPOCH);
 
@@ -192,6 +192,8 @@ class JRaftStackTest {
                 .contains("nothing is mirrored into jraft");
         watch.set(FixedWatch.in(Phase.MIRRORING, EPOCH));
         assertThat(submit(2, command, MIRROR)).isEqualTo(done());
+        WriteOrigin deposed = new WriteOrigin(Kind.MIRROR, EPOCH, 4);
+        assertThat(submit(1, command, deposed).because()).contains("mirror of term 4");
         assertThat(submit(2, command).toString()).contains("jraft is not the primary");
     }
 

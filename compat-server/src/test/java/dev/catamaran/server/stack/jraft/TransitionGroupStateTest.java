@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.alibaba.nacos.consistency.entity.WriteRequest;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.server.stack.Checkpoint;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.jraft.GroupState.SnapshotFile;
 import dev.catamaran.server.stack.jraft.GroupState.UnreadableEntryException;
@@ -48,6 +49,19 @@ class TransitionGroupStateTest {
         TransitionGroupState other = new TransitionGroupState();
         other.load(state.capture().call());
         assertThat(other.applied()).isEqualTo(FULL);
+    }
+
+    @Test
+    void aCheckpointOutlivesASnapshotAndMovesNothing() throws Exception {
+        Checkpoint reached = new Checkpoint(3, new TreeMap<>(Map.of("g", 12L)), "abc");
+        state.apply(state.entry(reached), 1);
+
+        TransitionGroupState other = new TransitionGroupState();
+        other.load(state.capture().call());
+
+        assertThat(other.checkpoint()).contains(reached);
+        assertThat(other.applied()).isEqualTo(TransitionState.START);
+        assertThat(other.audit().lines()).isEmpty();
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandFormTest {
 
-    private static final WriteOrigin MIRROR = new WriteOrigin(WriteOrigin.Kind.MIRROR, 7);
+    private static final WriteOrigin MIRROR = new WriteOrigin(WriteOrigin.Kind.MIRROR, 7, 3);
     private static final RegistryCommand COMMAND =
             new RegistryCommand.RemoveService(ServiceKey.of("public", "G", "orders"));
 

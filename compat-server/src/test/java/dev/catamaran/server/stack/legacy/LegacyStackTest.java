@@ -225,13 +225,15 @@ class LegacyStackTest {
                         .movedTo(Phase.MIRRORING)
                         .fencedFor(Phase.JRAFT)
                         .movedTo(Phase.JRAFT);
-        WriteOrigin mirror = new WriteOrigin(WriteOrigin.Kind.MIRROR, jraft.epoch());
+        WriteOrigin mirror = new WriteOrigin(WriteOrigin.Kind.MIRROR, jraft.epoch(), 5);
         assertThat(stack(0).submit(put(1), mirror).join()).isInstanceOf(WriteResult.NotNow.class);
 
         watches.values().forEach(watch -> watch.move(jraft));
 
         await().atMost(LONG)
                 .until(() -> stack(0).submit(put(1), mirror).join().equals(new WriteResult.Done()));
+        WriteOrigin deposed = new WriteOrigin(WriteOrigin.Kind.MIRROR, jraft.epoch(), 4);
+        assertThat(stack(1).submit(put(3), deposed).join().because()).contains("mirror of term 4");
         assertThat(stack(0).submit(put(2), client(jraft.epoch())).join())
                 .isInstanceOf(WriteResult.NotNow.class);
     }

@@ -1,0 +1,85 @@
+package dev.catamaran.server.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.reconcile.ReconcileLimits;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.stack.MemoryStack;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A primary that has lost 200 instances of a service, which the other stack still holds. */
+class QuarantineTest {
+
+    private static final ServiceKey ORDERS = ServiceKey.parse("orders");
+
+    private final MemoryStack source = new MemoryStack(Stack.LEGACY);
+    private final MemoryStack target = new MemoryStack(Stack.JRAFT);
+    private final Quarantine quarantine = new Quarantine(ReconcileLimits.DEFAULT);
+
+    @BeforeEach
+    void fill() {
+        for (int port = 0; port <= 200; port++) {
+            target.put(put(port));
+        }
+        source.put(put(0));
+    }
+
+    @Test
+    void writesToTheServiceAreCopiedAndWhatIsHeldBackStays() {
+        assertThat(held()).isEqualTo(200);
+        source.put(put(999));
+        source.put(remove(0));
+
+        assertThat(tail().commands()).containsExactly(remove(0), put(999));
+    }
+
+    @Test
+    void aLostServiceThatIsMadeAgainTakesNothingWithIt() {
+        source.put(new RegistryCommand.RemoveService(ORDERS));
+        assertThat(held()).isEqualTo(1);
+        source.put(put(999));
+
+        assertThat(tail().commands()).containsExactly(put(999));
+    }
+
+    @Test
+    void aNewMirrorLeavesThemToItsFirstPass() {
+        assertThat(tail().tooMany()).isTrue();
+        assertThat(quarantine.isNear(source, target)).isTrue();
+    }
+
+    @Test
+    void aConfirmationIsForWhatWasShownAndForOnePass() {
+        quarantine.confirm(199);
+        assertThat(held()).isEqualTo(200);
+        quarantine.confirm(200);
+        assertThat(held()).isZero();
+        quarantine.passed();
+        assertThat(held()).isEqualTo(200);
+    }
+
+    private long held() {
+        return quarantine.pass(source.copy(), target.copy()).held();
+    }
+
+    private Tail tail() {
+        return quarantine.tail(List.of(ORDERS), source, target);
+    }
+
+    private static RegistryCommand remove(int port) {
+        return new RegistryCommand.RemoveInstance(put(port).record().key());
+    }
+
+    private static RegistryCommand.PutInstance put(int port) {
+        return new RegistryCommand.PutInstance(
+                InstanceRecord.persistent(
+                        new InstanceKey(ORDERS, "10.0.0.1", port, ""), 1, true, Map.of()));
+    }
+}
