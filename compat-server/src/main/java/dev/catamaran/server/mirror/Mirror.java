@@ -233,7 +233,7 @@ public final class Mirror implements AutoCloseable {
         clockwork.reach(Failpoint.TAIL_TARGET_REACHED);
         Tail tail = quarantine.tail(taken.keySet(), stack(now.from()), stack(now.to()));
         progress.partial |= !tail.whole();
-        progress.lastBatch = tail.commands().size();
+        progress.lastBatch = quarantine.isNear(tail) ? 0 : tail.commands().size();
         if (tail.tooMany()) {
             // the full pass weighs it against everything and holds it back if it must
             taken.forEach(dirty::putBack);

@@ -29,7 +29,7 @@ final class Progress {
     long pauseUntilNanos;
     long copied;
 
-    /** Commands of the last batch of the tail. */
+    /** Commands of the last batch of the tail; 0 if the next is to linger no longer for them. */
     int lastBatch;
 
     long failed;

@@ -49,6 +49,11 @@ final class Quarantine {
                 > limits.maxDeletes() / 10;
     }
 
+    /** The same by the last batch, for clients that register as many as they delete. */
+    boolean isNear(Tail last) {
+        return last.commands().stream().filter(Tail::deletes).count() > limits.maxDeletes() / 10;
+    }
+
     /** What a full pass does next. */
     ReconcilePlan<RegistryCommand> pass(RegistryStack.Copy source, RegistryStack.Copy target) {
         ReconcilePlan<RegistryCommand> plan =

@@ -44,10 +44,14 @@ public final class Convoy<W, E> {
     private final ToIntFunction<W> bytes;
     private final Executor linger;
     private final int loadsAtOnce;
+    private final Executor patience;
 
     private final Queue<Waiting<W, E>> waiting = new ArrayDeque<>();
     private int underWay;
     private long loadsEnded;
+    private long loadsSent;
+    private boolean patient;
+    private boolean overdue;
 
     /** How many writes the next load waits for; 0 while it does not linger. */
     private int expected;
@@ -62,16 +66,27 @@ public final class Convoy<W, E> {
      * @param bytes about how long a write is in a message
      * @param linger runs a task when a load has lingered long enough, see {@link #after}
      * @param loadsAtOnce most that are under way; with more than one they may overtake each other
+     * @param patience runs a task when even a few have waited long enough for a load under way
      */
     public Convoy(
             Function<List<W>, CompletableFuture<List<E>>> wire,
             ToIntFunction<W> bytes,
             Executor linger,
-            int loadsAtOnce) {
+            int loadsAtOnce,
+            Executor patience) {
+        this.patience = requireNonNull(patience, "patience is null");
         this.loadsAtOnce = loadsAtOnce;
         this.wire = requireNonNull(wire, "wire is null");
         this.bytes = requireNonNull(bytes, "bytes is null");
         this.linger = requireNonNull(linger, "linger is null");
+    }
+
+    /** A convoy with one load at a time, so that writes arrive in their order. */
+    public Convoy(
+            Function<List<W>, CompletableFuture<List<E>>> wire,
+            ToIntFunction<W> bytes,
+            Executor linger) {
+        this(wire, bytes, linger, 1, never -> {});
     }
 
     /** A linger of so long, after which {@code sender} sends the load. */
@@ -106,8 +121,9 @@ public final class Convoy<W, E> {
 
     /** Those that go now, if any. */
     private synchronized List<Waiting<W, E>> take() {
-        int enough = underWay == 0 ? Math.max(1, expected) : WORTH_A_LOAD;
+        int enough = underWay == 0 ? Math.max(1, expected) : overdue ? 1 : WORTH_A_LOAD;
         if (underWay == loadsAtOnce || waiting.size() < enough) {
+            watchWaiting();
             return List.of();
         }
         List<Waiting<W, E>> load = new ArrayList<>();
@@ -118,8 +134,28 @@ public final class Convoy<W, E> {
             length += bytes.applyAsInt(next.write());
         }
         underWay++;
+        loadsSent++;
+        overdue = false;
         expected = 0;
+        watchWaiting();
         return load;
+    }
+
+    /** One call that hangs must not hold up all that come after it. */
+    private void watchWaiting() {
+        if (!patient && !waiting.isEmpty() && underWay > 0 && underWay < loadsAtOnce) {
+            patient = true;
+            long number = loadsSent;
+            patience.execute(() -> waited(number));
+        }
+    }
+
+    private void waited(long behindLoad) {
+        synchronized (this) {
+            patient = false;
+            overdue = behindLoad == loadsSent;
+        }
+        depart();
     }
 
     private void arrived(List<Waiting<W, E>> load, List<E> ends, @Nullable Throwable failure) {

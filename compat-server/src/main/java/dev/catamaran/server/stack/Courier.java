@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * Carries writes to leaders of ours on other members, with a {@link Convoy} to each: a call is
@@ -27,6 +28,9 @@ public final class Courier<W, E> {
     /** Time for clients nearby to be answered and to write again. */
     public static final Duration LINGER = Duration.ofMillis(2);
 
+    /** A call that takes longer is not waited for. */
+    static final Duration PATIENCE = Duration.ofMillis(50);
+
     /** Calls under way at once to one leader. */
     private static final int CALLS_AT_ONCE = 8;
 
@@ -37,7 +41,7 @@ public final class Courier<W, E> {
     private final ToIntFunction<W> bytes;
     private final Function<String, E> notSent;
     private final LongSupplier nanoClock;
-    private final Executor linger;
+    private final Function<Duration, Executor> after;
     private final Map<Way, Convoy<Letter<W>, E>> convoys = new ConcurrentHashMap<>();
 
     /** The calls to a leader. */
@@ -58,19 +62,19 @@ public final class Courier<W, E> {
      * @param bytes about how long a write is in a message
      * @param notSent how one ends that certainly was not written, with the reason
      * @param nanoClock as {@link System#nanoTime}
-     * @param linger runs a task after {@link #LINGER}
+     * @param after runs tasks after a time, see {@link Convoy#after}
      */
     public Courier(
             Wire<W, E> wire,
             ToIntFunction<W> bytes,
             Function<String, E> notSent,
             LongSupplier nanoClock,
-            Executor linger) {
+            Function<Duration, Executor> after) {
         this.wire = requireNonNull(wire, "wire is null");
         this.bytes = requireNonNull(bytes, "bytes is null");
         this.notSent = requireNonNull(notSent, "notSent is null");
         this.nanoClock = requireNonNull(nanoClock, "nanoClock is null");
-        this.linger = requireNonNull(linger, "linger is null");
+        this.after = requireNonNull(after, "after is null");
     }
 
     /** Has the leader of a group take the write; never fails, never blocks. */
@@ -83,18 +87,29 @@ public final class Courier<W, E> {
         return new Convoy<>(
                 load -> carry(member, load),
                 letter -> bytes.applyAsInt(letter.write()),
-                linger,
-                CALLS_AT_ONCE);
+                after.apply(LINGER),
+                CALLS_AT_ONCE,
+                after.apply(PATIENCE));
     }
 
     private CompletableFuture<List<E>> carry(String member, List<Letter<W>> load) {
         long now = nanoClock.getAsLong();
-        if (now - load.get(0).sinceNanos() > LONGEST_WAIT_NANOS) {
-            // all of it, at once: its writers look again who leads
-            E refusal = notSent.apply("the leader " + member + " is slow to answer");
-            return CompletableFuture.completedFuture(all(load.size(), refusal));
+        List<W> fresh =
+                load.stream()
+                        .dropWhile(letter -> now - letter.sinceNanos() > LONGEST_WAIT_NANOS)
+                        .map(Letter::write)
+                        .toList();
+        if (fresh.size() == load.size()) {
+            return wire.call(member, fresh);
         }
-        return wire.call(member, load.stream().map(Letter::write).toList());
+        List<E> late =
+                all(
+                        load.size() - fresh.size(),
+                        notSent.apply("the leader " + member + " is slow to answer"));
+        return fresh.isEmpty()
+                ? CompletableFuture.completedFuture(late)
+                : wire.call(member, fresh)
+                        .thenApply(ends -> Stream.concat(late.stream(), ends.stream()).toList());
     }
 
     /** The same end for all. */

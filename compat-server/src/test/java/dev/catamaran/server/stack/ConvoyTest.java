@@ -25,8 +25,7 @@ class ConvoyTest {
                         return calls.get(calls.size() - 1);
                     },
                     write -> bytes,
-                    lingers::add,
-                    1);
+                    lingers::add);
 
     @Test
     void twoWritersNeverLingerHoweverSoonTheyWriteAgain() {
@@ -87,7 +86,8 @@ class ConvoyTest {
                         },
                         write -> 1,
                         lingers::add,
-                        2);
+                        2,
+                        never -> {});
 
         IntStream.range(0, 100).forEach(two::send);
 
@@ -110,8 +110,7 @@ class ConvoyTest {
                 new Convoy<>(
                         load -> CompletableFuture.completedFuture(List.of(6 / load.get(0))),
                         write -> 1,
-                        lingers::add,
-                        1);
+                        lingers::add);
 
         assertThat(dividing.send(0)).isCompletedExceptionally();
         assertThat(dividing.send(2)).isCompletedWithValue(3);
@@ -130,7 +129,7 @@ class ConvoyTest {
     @Test
     void writesThatEndWhileTheyAreSentHoldUpNobody() {
         Convoy<Integer, Integer> quick =
-                new Convoy<>(CompletableFuture::completedFuture, write -> 1, lingers::add, 1);
+                new Convoy<>(CompletableFuture::completedFuture, write -> 1, lingers::add);
 
         assertThat(IntStream.range(0, 100_000)).allMatch(n -> quick.send(n).getNow(-1).equals(n));
     }

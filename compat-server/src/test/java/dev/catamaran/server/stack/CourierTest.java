@@ -16,6 +16,7 @@ class CourierTest {
     private static final WriteResult DONE = new WriteResult.Done();
 
     private long nanos;
+    private final List<Runnable> patience = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Courier<String, WriteResult> courier =
             new Courier<>(
@@ -27,7 +28,7 @@ class CourierTest {
                     String::length,
                     WriteResult.NotNow::new,
                     () -> nanos,
-                    Runnable::run);
+                    time -> time.equals(Courier.PATIENCE) ? patience::add : Runnable::run);
 
     private record Call(
             String member, List<String> writes, CompletableFuture<List<WriteResult>> ends) {
@@ -53,6 +54,15 @@ class CourierTest {
     }
 
     @Test
+    void aCallThatHangsIsNotWaitedForLong() {
+        send(3);
+
+        patience.get(0).run();
+
+        assertThat(calls.get(1).keys()).containsExactly("1", "2");
+    }
+
+    @Test
     void leadersAndGroupsDoNotWaitForEachOther() {
         send(3);
         courier.send("10.0.0.2:8848", "g", "there");
@@ -67,11 +77,10 @@ class CourierTest {
         nanos = 5_000_000_000L;
         CompletableFuture<WriteResult> late = courier.send(LEADER, "g", "late");
         calls.get(0).ends().complete(List.of(new WriteResult.Unknown("no answer")));
+        assertThat(calls.get(1).keys()).containsExactly("late");
+        calls.get(1).ends().complete(List.of(DONE));
         assertThat(sent.get(2).join()).isInstanceOf(WriteResult.NotNow.class);
-        assertThat(late.join()).isInstanceOf(WriteResult.NotNow.class);
-        assertThat(calls).hasSize(1);
-        assertThat(courier.send(LEADER, "g", "again")).isNotDone();
-        assertThat(calls.get(1).keys()).containsExactly("again");
+        assertThat(late).isCompletedWithValue(DONE);
     }
 
     private List<CompletableFuture<WriteResult>> send(int writes) {

@@ -220,7 +220,9 @@ final class Leading {
      * sent again: clients wait behind the fence, and to catch up by beats takes it far longer.
      */
     private static void repeatUnderThisEpoch(Draft draft, Leadership.Follower follower) {
-        if (follower.at.isEmpty() && follower.sentEpoch < draft.epoch) {
+        if (follower.at.isEmpty()
+                && follower.sentEpoch < draft.epoch
+                && !follower.acked.equals(draft.held.position())) {
             follower.at = Optional.of(follower.acked);
         }
     }

@@ -97,6 +97,8 @@ class MirrorFiguresIT {
         for (int turn = 0; turn < TURNS; turn++) {
             without = without.and(turn(single, load.apply(single), clients, turn));
             with = with.and(turn(both, load.apply(both), clients, turn));
+            // what the mirror has left to do must not slow the other cluster down
+            await().atMost(LONG).until(() -> lagMs(both.addresses()) == 0);
         }
         row(
                 "%s, %d clients | %s | %s | throughput %+.0f %%, p99 %+.0f %%",
@@ -176,6 +178,7 @@ class MirrorFiguresIT {
         }
         if (arrived.isEmpty()) {
             row("to %s at %d %s a second | REFUSED: the mirror stays behind", to, perSecond, what);
+            climb(cluster.addresses(), to);
             return;
         }
         long first = arrived.values().stream().mapToLong(Long::longValue).min().orElseThrow();

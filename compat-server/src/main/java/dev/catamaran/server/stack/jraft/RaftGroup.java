@@ -74,8 +74,7 @@ final class RaftGroup implements Gatekeeper.Led {
             new Convoy<>(
                     this::apply,
                     entry -> entry.data().remaining(),
-                    Convoy.after(LINGER, Runnable::run),
-                    1);
+                    Convoy.after(LINGER, Runnable::run));
 
     private volatile @Nullable Node node;
 

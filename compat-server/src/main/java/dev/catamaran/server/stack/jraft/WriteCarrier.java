@@ -52,7 +52,7 @@ final class WriteCarrier {
                                         WriteRequest::getSerializedSize,
                                         WriteResult.NotNow::new,
                                         System::nanoTime,
-                                        Convoy.after(Courier.LINGER, Runnable::run))));
+                                        time -> Convoy.after(time, Runnable::run))));
     }
 
     /** The desks of the registry's groups; none before the server is started. */

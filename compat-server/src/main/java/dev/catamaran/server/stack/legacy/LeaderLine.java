@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +51,7 @@ final class LeaderLine {
     /** Wishes of others that the leader has not answered yet. */
     private final Set<PublishForm.Publish> passedOn = ConcurrentHashMap.newKeySet();
 
-    /** A line; {@code sender} sends what has lingered, for which it may have to look up a name. */
-    LeaderLine(MemberClient client, Executor sender, LongSupplier nanoClock) {
+    LeaderLine(MemberClient client, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.clock = new WriteDeadline.Check(nanoClock);
         this.client = client;
@@ -62,7 +61,8 @@ final class LeaderLine {
                         order -> order.length,
                         because -> new CommandForm.Result(new WriteResult.NotNow(because), 0),
                         nanoClock,
-                        Convoy.after(Courier.LINGER, sender));
+                        // not on the timer's thread: to send, a name may have to be looked up
+                        time -> Convoy.after(time, ForkJoinPool.commonPool()));
     }
 
     /** Never fails: every end is a result. */

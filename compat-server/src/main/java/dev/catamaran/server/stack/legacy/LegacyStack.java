@@ -83,7 +83,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         this.loop = new RaftLoop(settings, store, new Inside());
         this.calls = new RaftCalls(client, loop::post);
         this.desk = new LeaderDesk(loop, table, watch);
-        this.line = new LeaderLine(client, loop::run, System::nanoTime);
+        this.line = new LeaderLine(client, System::nanoTime);
         this.besideReal = new BesideReal(loop, client, line, watch, ours);
     }
 

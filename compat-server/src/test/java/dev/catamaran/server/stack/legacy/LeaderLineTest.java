@@ -18,7 +18,7 @@ class LeaderLineTest implements MemberClient {
     private long nanos;
     private Duration heldUp = Duration.ZERO;
     private int taken;
-    private final LeaderLine line = new LeaderLine(this, Runnable::run, () -> nanos);
+    private final LeaderLine line = new LeaderLine(this, () -> nanos);
 
     @Test
     void aCommandThatArrivesAfterItsSenderMayHaveGivenItUpIsNotTaken() {
