@@ -9,6 +9,7 @@ import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Failpoint;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -16,6 +17,11 @@ import java.util.List;
  * differs after the target's barrier is copied until nothing does, or until the time is up.
  */
 final class Drain {
+
+    /**
+     * Between two tries: a target may refuse at once, as it does all that a deposed mirror sends.
+     */
+    private static final Duration RETRY = Duration.ofMillis(5);
 
     private final RegistryStack source;
     private final RegistryStack target;
@@ -65,6 +71,7 @@ final class Drain {
                 problem = copyChanged(changed, quarantine);
                 waits.reach(Failpoint.DRAIN_CHANGES_COPIED);
                 if (!problem.isEmpty()) {
+                    waits.pause(RETRY);
                     continue;
                 }
                 ReconcilePlan<RegistryCommand> plan =
@@ -92,6 +99,7 @@ final class Drain {
                     waits.reach(Failpoint.DRAIN_COMPARED);
                     return new Drained(true, from, to, sealed, reached, "");
                 }
+                waits.pause(RETRY);
             }
         } catch (Waits.NotInTime late) {
             problem = late.getMessage();

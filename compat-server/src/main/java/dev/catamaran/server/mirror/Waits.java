@@ -34,6 +34,14 @@ final class Waits {
         clockwork.reach(point);
     }
 
+    void pause(Duration time) throws InterruptedException {
+        try {
+            get(new CompletableFuture<>(), time);
+        } catch (NotInTime over) {
+            // that was all there was to wait for
+        }
+    }
+
     long nowNanos() {
         return clockwork.nanoTime();
     }
