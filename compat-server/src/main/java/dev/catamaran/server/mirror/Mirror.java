@@ -164,7 +164,8 @@ public final class Mirror implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException broken) {
             LOG.error("mirror-turn-failed because=\"{}\"", broken.toString(), broken);
-            assignment.ifPresent(this::publish);
+            // as a task of its own: if it threw here, no turn would ever follow
+            thread.execute(() -> progress.assignment.ifPresent(this::publish));
         }
     }
 

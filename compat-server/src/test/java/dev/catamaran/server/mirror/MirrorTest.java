@@ -19,6 +19,8 @@ import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.time.Clockwork;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -325,6 +327,33 @@ class MirrorTest {
         Drained drained = mirror.drain(1, StackPosition.NONE, Duration.ofSeconds(1)).join();
         assertThat(drained.equal()).isFalse();
         assertThat(drained.problem()).contains("port");
+    }
+
+    @Test
+    void goesOnAfterAStackHasThrownAgainAndAgain() {
+        AtomicInteger reads = new AtomicInteger();
+        InvocationHandler throwsAtFirst =
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("complete") && reads.incrementAndGet() <= 4) {
+                        throw new IllegalStateException("broken");
+                    }
+                    return method.invoke(legacy, arguments);
+                };
+        Class<?>[] port = {RegistryStack.class};
+        RegistryStack source =
+                (RegistryStack)
+                        Proxy.newProxyInstance(port[0].getClassLoader(), port, throwsAtFirst);
+        try (Mirror tried =
+                new Mirror(
+                        Map.of(Stack.LEGACY, source, Stack.JRAFT, jraft),
+                        MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ofHours(1)),
+                        Clockwork.MACHINE)) {
+            legacy.put(put("a", 1, "1"));
+            tried.start();
+            tried.assign(Optional.of(TO_JRAFT));
+
+            awaitEqual();
+        }
     }
 
     @Test
