@@ -176,11 +176,6 @@ class MirrorFiguresIT {
             arrived = order(cluster.addresses(), to);
             TimeUnit.NANOSECONDS.sleep(AFTER.toNanos());
         }
-        if (arrived.isEmpty()) {
-            row("to %s at %d %s a second | REFUSED: the mirror stays behind", to, perSecond, what);
-            climb(cluster.addresses(), to);
-            return;
-        }
         long first = arrived.values().stream().mapToLong(Long::longValue).min().orElseThrow();
         long last = arrived.values().stream().mapToLong(Long::longValue).max().orElseThrow();
         row(
@@ -221,10 +216,6 @@ class MirrorFiguresIT {
             for (Thread watch : watches) {
                 watch.join();
             }
-        }
-        if (arrived.isEmpty() && to == Phase.MIRRORING && answer.contains("mirror-behind")) {
-            // no way back while clients write more than the 1.x store can take
-            return arrived;
         }
         assertThat(arrived)
                 .as("members in %s; the last answer was %s", to, answer)
