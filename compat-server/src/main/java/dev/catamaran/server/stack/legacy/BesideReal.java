@@ -2,6 +2,7 @@ package dev.catamaran.server.stack.legacy;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.stack.StoreOf14;
@@ -35,13 +36,21 @@ final class BesideReal {
         this.line = line;
         this.watch = watch;
         this.ours = requireNonNull(ours, "ours is null");
-        this.inHttpRaft = new RealLeaderWriter(loop, new LeaderOfHttpRaft(client, line), watch);
+        this.inHttpRaft = writerTo(new LeaderOfHttpRaft(client, line));
+    }
+
+    private RealLeaderWriter writerTo(RealLeader real) {
+        return new RealLeaderWriter(
+                () -> loop.state().filter(MemberState::followsReal).flatMap(MemberState::leader),
+                real,
+                watch,
+                System::nanoTime);
     }
 
     /** Where this member goes with real 1.4 servers that leave the HTTP raft. */
     void accompany(StoreOf14 store) {
         GroupReader reader = new GroupReader(loop, store);
-        group = Optional.of(new Group(reader, new RealLeaderWriter(loop, reader, watch)));
+        group = Optional.of(new Group(reader, writerTo(reader)));
     }
 
     /** Looks for news of that group. */

@@ -4,7 +4,6 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Held;
 import dev.catamaran.legacyraft.core.KeyMap;
-import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.legacyraft.core.Position;
 import dev.catamaran.legacyraft.core.Tombstones;
 import dev.catamaran.registry.decode.Decoded;
@@ -22,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,11 @@ final class RealLeaderWriter {
     /** Commands that wait for others of their services; more are refused at once. */
     private static final int MAX_WAITING = 2_000;
 
-    private final RaftLoop loop;
+    /** Nothing is sent for an older command: its client may have given up and written again. */
+    private static final long LONGEST_NANOS = LegacySettings.PUBLISH_TIMEOUT.toNanos();
+
+    private final Supplier<Optional<String>> followed;
+    private final LongSupplier nanoClock;
     private final RealLeader real;
     private final TransitionWatch watch;
     private final Map<ServiceKey, CompletableFuture<CommandForm.Result>> last =
@@ -49,14 +54,21 @@ final class RealLeaderWriter {
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong repairs = new AtomicLong();
 
-    RealLeaderWriter(RaftLoop loop, RealLeader real, TransitionWatch watch) {
-        this.loop = loop;
+    /** A writer; {@code followed} says which real server this member follows now. */
+    RealLeaderWriter(
+            Supplier<Optional<String>> followed,
+            RealLeader real,
+            TransitionWatch watch,
+            LongSupplier nanoClock) {
+        this.followed = followed;
+        this.nanoClock = nanoClock;
         this.real = real;
         this.watch = watch;
     }
 
     /** One command under way. */
-    private record Order(String leader, RegistryCommand command, WriteOrigin origin) {}
+    private record Order(
+            String leader, RegistryCommand command, WriteOrigin origin, long cameNanos) {}
 
     /** Never fails: every end is a result. */
     CompletableFuture<CommandForm.Result> submit(
@@ -65,12 +77,12 @@ final class RealLeaderWriter {
             waiting.decrementAndGet();
             return done(new WriteResult.NotNow(MAX_WAITING + " commands already wait"));
         }
-        Order order = new Order(leader, command, origin);
+        Order order = new Order(leader, command, origin, nanoClock.getAsLong());
         CompletableFuture<CommandForm.Result> end = new CompletableFuture<>();
         CompletableFuture<CommandForm.Result> before = last.put(command.service(), end);
         CompletableFuture<?> turn =
                 before == null ? CompletableFuture.completedFuture(null) : before;
-        turn.thenCompose(any -> attempt(order, 1))
+        turn.thenCompose(any -> isOverdue(order) ? done(tooSlow(order)) : attempt(order, 1))
                 .whenComplete(
                         (result, failure) -> {
                             waiting.decrementAndGet();
@@ -142,13 +154,7 @@ final class RealLeaderWriter {
 
     /** Why it may not be written now; empty if it may. */
     private Optional<String> refusal(Order order) {
-        boolean follows =
-                loop.state()
-                        .filter(MemberState::followsReal)
-                        .flatMap(MemberState::leader)
-                        .filter(order.leader()::equals)
-                        .isPresent();
-        return follows
+        return followed.get().filter(order.leader()::equals).isPresent()
                 ? Gate.refusal(Stack.LEGACY, watch.view(), order.origin(), 0)
                 : Optional.of(order.leader() + " does not lead the legacy raft any more");
     }
@@ -186,11 +192,25 @@ final class RealLeaderWriter {
                             failed ->
                                     failed.isPresent()
                                             ? CompletableFuture.completedFuture(failed)
-                                            : real.write(order.leader(), piece, order.origin())
+                                            : send(order, piece)
                                                     .thenApply(end -> failure(end, first)));
         }
         return sent.thenCompose(
                 failed -> failed.isPresent() ? done(failed.get()) : attempt(order, number + 1));
+    }
+
+    private CompletableFuture<WriteResult> send(Order order, Plan.Piece piece) {
+        return isOverdue(order)
+                ? CompletableFuture.completedFuture(tooSlow(order))
+                : real.write(order.leader(), piece, order.origin());
+    }
+
+    private boolean isOverdue(Order order) {
+        return nanoClock.getAsLong() - order.cameNanos() > LONGEST_NANOS;
+    }
+
+    private static WriteResult tooSlow(Order order) {
+        return new WriteResult.NotNow("the leader " + order.leader() + " is slow to answer");
     }
 
     /** What certainly was not done is so only while nothing else was. */
