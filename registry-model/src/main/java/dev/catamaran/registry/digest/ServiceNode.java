@@ -32,6 +32,10 @@ record ServiceNode(ServiceKey key, ServiceEntry entry, HashTrie<Object, Registry
         if (after == before) {
             return known;
         }
+        if (after.instances().size() > before.instances().size() * 3 / 2) {
+            // the paths of so many new records are more to hash than the whole
+            return of(after, hasher);
+        }
         List<HashTrie<Object, RegistryRecord>> records = new ArrayList<>(List.of(known.records));
         after.eachChange(
                 before,

@@ -116,6 +116,9 @@ final class FrozenMap<K extends Comparable<? super K>, V> extends AbstractMap<K,
 
     /** This map made of the other's keys and values where they are equal; the other if all are. */
     FrozenMap<K, V> sharing(FrozenMap<K, V> other) {
+        if (values == other.values) {
+            return other;
+        }
         Object[] sharedKeys = keys;
         Object[] sharedValues = values;
         int theirs = 0;

@@ -1,5 +1,9 @@
 package dev.catamaran.registry.v1;
 
+import static dev.catamaran.registry.v1.InstancesJson.HEAD;
+import static dev.catamaran.registry.v1.InstancesJson.NEXT;
+import static dev.catamaran.registry.v1.InstancesJson.TAIL;
+
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -10,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -22,10 +27,6 @@ public final class InstanceListText {
 
     /** Before the first version. */
     public static final InstanceListText NONE = new InstanceListText("", List.of());
-
-    private static final String HEAD = "{\"instanceList\":[";
-    private static final String TAIL = "]}";
-    private static final String NEXT = ",{\"instanceId\":";
 
     private final String text;
 
@@ -65,8 +66,7 @@ public final class InstanceListText {
 
     /** None if the text has to be read whole. */
     private List<Element> elementsOf(ServiceKey service, String json) {
-        // a text with fewer letters is within all bounds of a whole document
-        if (json.length() > Json.MAX_TOKENS || !json.startsWith(HEAD) || !json.endsWith(TAIL)) {
+        if (!InstancesJson.looksOwn(json)) {
             return List.of();
         }
         List<Element> found = new ArrayList<>(elements.size() + 1);
@@ -99,7 +99,13 @@ public final class InstanceListText {
     }
 
     private boolean standsAt(Element known, String json, int at) {
-        return json.regionMatches(at, text, known.start(), known.length());
+        // whole texts are compared many letters at a time, regions one by one
+        return at + known.length() <= json.length()
+                && json.substring(at, at + known.length()).equals(textOf(known));
+    }
+
+    private String textOf(Element known) {
+        return text.substring(known.start(), known.start() + known.length());
     }
 
     private static boolean follows(Element next, List<Element> found) {
@@ -119,8 +125,13 @@ public final class InstanceListText {
 
     /** Where it ends is a guess, which holds if what stands there is written the same again. */
     private static Optional<Element> parse(ServiceKey service, String json, int at) {
-        int next = json.indexOf(NEXT, at);
-        String one = json.substring(at, next < 0 ? json.length() - TAIL.length() : next);
+        String one = InstancesJson.elementAt(json, at);
+        return PlainInstance.read(service, one)
+                .or(() -> parse(service, one))
+                .map(instance -> new Element(instance, at, one.length()));
+    }
+
+    private static Optional<InstanceRecord> parse(ServiceKey service, String one) {
         if (one.contains("$ref")) {
             // what it means depends on the others
             return Optional.empty();
@@ -128,22 +139,21 @@ public final class InstanceListText {
         return InstancesJson.decode(service, HEAD + one + TAIL)
                 .value()
                 .flatMap(read -> read.values().stream().findFirst())
-                .filter(instance -> InstancesJson.element(instance).equals(one))
-                .map(instance -> new Element(instance, at, one.length()));
+                .filter(instance -> InstancesJson.element(instance).equals(one));
     }
 
     /** Writes another version, as {@link InstancesJson#encode} does; quickly if it is in order. */
     public String encode(Collection<InstanceRecord> instances) {
-        List<String> parts = new ArrayList<>(instances.size());
+        StringJoiner parts = new StringJoiner(",", HEAD, TAIL);
         int known = 0;
         for (InstanceRecord instance : instances) {
             known = firstAfter(instance.key(), known);
             Element before = known == 0 ? null : elements.get(known - 1);
             parts.add(
                     before != null && before.instance().equals(instance)
-                            ? text.substring(before.start(), before.start() + before.length())
+                            ? textOf(before)
                             : InstancesJson.element(instance));
         }
-        return HEAD + String.join(",", parts) + TAIL;
+        return parts.toString();
     }
 }

@@ -10,11 +10,12 @@ import dev.catamaran.registry.records.ServiceKey;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The 1.x form of a service's persistent instances (spec: legacy-raft 2.4). */
@@ -27,6 +28,10 @@ public final class InstancesJson {
     static final int MAX_IP_LENGTH = 255;
 
     static final List<String> EXTRAS = List.of("lastBeat", "marked", "app", "tenant");
+
+    static final String HEAD = "{\"instanceList\":[";
+    static final String TAIL = "]}";
+    static final String NEXT = ",{\"instanceId\":";
 
     private static final String LIST = "instanceList";
     private static final double DEFAULT_WEIGHT = 1.0;
@@ -43,10 +48,45 @@ public final class InstancesJson {
      */
     public static Decoded<SortedMap<InstanceKey, InstanceRecord>> decode(
             ServiceKey key, String json) {
-        return Decoded.of(() -> Collections.unmodifiableSortedMap(read(key, json)));
+        return Decoded.of(
+                () ->
+                        Collections.unmodifiableSortedMap(
+                                readPlain(key, json).orElseGet(() -> read(key, json))));
     }
 
-    private static SortedMap<InstanceKey, InstanceRecord> read(ServiceKey key, String json) {
+    /**
+     * Whether a text begins and ends as ours do, and is too short to pass a bound of {@link Json}.
+     */
+    static boolean looksOwn(String json) {
+        return json.length() <= Json.MAX_TOKENS && json.startsWith(HEAD) && json.endsWith(TAIL);
+    }
+
+    /** The instance that begins here in such a text; where it ends is a guess. */
+    static String elementAt(String json, int at) {
+        int next = json.indexOf(NEXT, at);
+        return json.substring(at, next < 0 ? json.length() - TAIL.length() : next);
+    }
+
+    /** Empty unless all are plain instances, each listed once. */
+    private static Optional<SortedMap<InstanceKey, InstanceRecord>> readPlain(
+            ServiceKey key, String json) {
+        if (!looksOwn(json)) {
+            return Optional.empty();
+        }
+        SortedMap<InstanceKey, InstanceRecord> instances = new TreeMap<>();
+        for (int at = HEAD.length(); at < json.length() - TAIL.length(); at++) {
+            String element = elementAt(json, at);
+            Optional<InstanceRecord> one = PlainInstance.read(key, element);
+            if (one.isEmpty() || instances.put(one.get().key(), one.get()) != null) {
+                return Optional.empty();
+            }
+            at += element.length();
+        }
+        return Optional.of(instances);
+    }
+
+    /** Any list, by way of its tree. */
+    static SortedMap<InstanceKey, InstanceRecord> read(ServiceKey key, String json) {
         JsonNode value = Json.readTyped(json, "value");
         FastjsonReferences.resolve(value);
         JsonNode list =
@@ -103,18 +143,18 @@ public final class InstancesJson {
 
     /** The value of the service's instance-list datum, with every field that 1.4 writes. */
     public static String encode(Collection<InstanceRecord> instances) {
-        ObjectNode json = Json.newObject();
-        ArrayNode list = json.putArray(LIST);
-        instances.forEach(instance -> list.add(instance(instance)));
-        return json.toString();
+        StringJoiner list = new StringJoiner(",", HEAD, TAIL);
+        instances.forEach(instance -> list.add(element(instance)));
+        return list.toString();
     }
 
     /** One instance as it stands in the list. */
     static String element(InstanceRecord record) {
-        return instance(record).toString();
+        return PlainInstance.write(record).orElseGet(() -> instance(record).toString());
     }
 
-    private static ObjectNode instance(InstanceRecord record) {
+    /** Any instance, as a tree. */
+    static ObjectNode instance(InstanceRecord record) {
         ObjectNode json = Json.newObject();
         json.put("instanceId", record.instanceId());
         json.put("ip", record.key().ip());

@@ -93,7 +93,8 @@ public record LegacyDatum(String key, long timestamp, String value, String catam
 
     /** The datum in the order of fields that 1.3 and later write; every 1.x reads it. */
     public String encode() {
-        StringBuilder json = new StringBuilder(value.length() + key.length() + 64);
+        StringBuilder json =
+                new StringBuilder(value.length() + key.length() + catamaran.length() + 64);
         json.append("{\"key\":").append(Json.newObject().stringNode(key));
         if (!value.isEmpty()) {
             json.append(",\"value\":").append(value);
