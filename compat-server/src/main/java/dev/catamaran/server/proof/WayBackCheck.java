@@ -34,6 +34,8 @@ public final class WayBackCheck {
     /** Touched by one look at a time. */
     private String lastWord = "";
 
+    private LoadedHome loading = new LoadedHome(RegistryTable.EMPTY);
+
     /** This member's home. */
     @FunctionalInterface
     public interface Home {
@@ -86,14 +88,14 @@ public final class WayBackCheck {
         }
         if (state.phase() != Phase.JRAFT || !view.mayWrite()) {
             known = Optional.empty();
+            loading = new LoadedHome(RegistryTable.EMPTY);
             return;
         }
         WayBack before =
                 known.filter(last -> last.epoch() == state.epoch())
                         .orElseGet(() -> WayBack.unseen(state.epoch()));
         known = Optional.of(before);
-        RegistryTable begun = jraft.table();
-        LoadedHome loading = new LoadedHome(begun);
+        loading = loading.again(jraft.table());
         try {
             home.read(loading);
             home.note(state.epoch(), loading.foreign());

@@ -123,6 +123,15 @@ class WayBackCheckTest {
     }
 
     @Test
+    void oneLetterThatRotsInAVerifiedFileIsFound() {
+        assertThat(look(2).good()).isTrue();
+
+        files.replaceAll((name, text) -> text.replace("\"weight\":1.0", "\"weight\":3.0"));
+
+        assertThat(look(3).trouble()).contains("'3.0' in the home, '1.0' in the cluster");
+    }
+
+    @Test
     void theSwitchesOfTheClusterCountToo() {
         jraft.put(
                 new RegistryCommand.PutSwitches(

@@ -27,12 +27,21 @@ public final class ForeignRecords {
     public void add(String file, String text) {
         Decoded<StoredDatums> read = StoredDatums.read(Map.of(file, text));
         read.value()
-                .ifPresent(stored -> stored.datums().values().forEach(datum -> add(file, datum)));
+                .ifPresent(
+                        stored ->
+                                stored.datums()
+                                        .values()
+                                        .forEach(
+                                                datum ->
+                                                        add(
+                                                                file,
+                                                                datum,
+                                                                datum.value().hashCode())));
     }
 
-    void add(String file, LegacyDatum datum) {
+    void add(String file, LegacyDatum datum, int valueHash) {
         if (datum.catamaran().isEmpty()) {
-            files.put(stamp(datum), file);
+            files.put(stamp(datum, valueHash), file);
         } else {
             anyOwn = true;
         }
@@ -44,9 +53,8 @@ public final class ForeignRecords {
     }
 
     /** Tells one content of a record from another; nobody forges it to harm himself. */
-    private static String stamp(LegacyDatum datum) {
-        return "%08x%08x-%d"
-                .formatted(datum.key().hashCode(), datum.value().hashCode(), datum.timestamp());
+    private static String stamp(LegacyDatum datum, int valueHash) {
+        return "%08x%08x-%d".formatted(datum.key().hashCode(), valueHash, datum.timestamp());
     }
 
     /** What they are told by, to be noted. */

@@ -10,12 +10,10 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.records.SwitchRecord;
-import dev.catamaran.registry.v1.InstancesJson;
-import dev.catamaran.registry.v1.LegacyDatum;
-import dev.catamaran.registry.v1.LegacyKey;
-import dev.catamaran.registry.v1.ServiceJson;
-import dev.catamaran.registry.v1.StoredDatums;
-import dev.catamaran.registry.v1.SwitchesJson;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,10 +26,14 @@ import java.util.TreeMap;
 /**
  * What a 1.x server would hold if it were started on a home: its files are given to it one by one.
  * It begins with a table that should be equal and shares with it what is, so that a large home
- * costs little memory. Knows no disk.
+ * costs little memory. A file that is as it was at the loading before, by its SHA-256, is not
+ * parsed again. Knows no disk.
  */
 public final class LoadedHome {
 
+    private final RegistryTable like;
+    private final Map<String, Parsed> parsed = new HashMap<>();
+    private Map<String, Parsed> parsedBefore = Map.of();
     private RegistryTable table;
     private final Map<String, Counting> counting = new HashMap<>();
     private final Set<ServiceKey> services = new HashSet<>();
@@ -41,7 +43,9 @@ public final class LoadedHome {
     private Optional<SwitchRecord> switches = Optional.empty();
 
     /** The file that counts for a key, until a newer one of the same key comes. */
-    private record Counting(String file, LegacyDatum stamp, int valueHash) {}
+    private record Counting(String file, RecordFile read) {}
+
+    private record Parsed(byte[] sha256, Optional<RecordFile> read) {}
 
     /**
      * A home as it was loaded.
@@ -67,7 +71,15 @@ public final class LoadedHome {
      * @param like what the home should hold
      */
     public LoadedHome(RegistryTable like) {
-        this.table = requireNonNull(like, "like is null");
+        this.like = requireNonNull(like, "like is null");
+        this.table = like;
+    }
+
+    /** The next loading of the same home, which should hold {@code likeNow}. */
+    public LoadedHome again(RegistryTable likeNow) {
+        LoadedHome next = new LoadedHome(likeNow);
+        next.parsedBefore = parsed;
+        return next;
     }
 
     /** Something that a 1.x server could not read. */
@@ -78,23 +90,34 @@ public final class LoadedHome {
     /** The next file, with its name below the folder of the datums. */
     public void add(String file, String text) {
         try {
+            byte[] sha256 = sha256(text);
+            Parsed now = parsedBefore.get(file);
+            if (now == null || !Arrays.equals(now.sha256(), sha256)) {
+                now = new Parsed(sha256, RecordFile.read(file, text, like));
+            }
+            parsed.put(file, now);
             // files of services that no server takes any more are in no stack, and told elsewhere
-            StoredDatums.read(Map.of(file, text))
-                    .orThrow()
-                    .datums()
-                    .values()
-                    .forEach(datum -> add(file, datum));
+            now.read().ifPresent(read -> add(file, read));
         } catch (DecodeException broken) {
             troubles.put(file, "cannot be read: " + broken.refusal());
         }
     }
 
-    private void add(String file, LegacyDatum datum) {
-        foreign.add(file, datum);
-        Counting before = counting.get(datum.key());
+    private static byte[] sha256(String text) {
+        try {
+            return MessageDigest.getInstance("SHA-256")
+                    .digest(text.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    private void add(String file, RecordFile read) {
+        foreign.add(file, read.head(), read.valueHash());
+        Counting before = counting.get(read.head().key());
         if (before != null) {
-            boolean newer = datum.isNewerThan(before.stamp());
-            if (before.valueHash() != datum.value().hashCode()) {
+            boolean newer = read.head().isNewerThan(before.read().head());
+            if (before.read().valueHash() != read.valueHash()) {
                 troubles.put(
                         newer ? before.file() : file,
                         "is an older copy of a record, which a 1.4 server may load instead; a"
@@ -104,26 +127,19 @@ public final class LoadedHome {
                 return;
             }
         }
-        LegacyDatum stamp = new LegacyDatum(datum.key(), datum.timestamp(), "");
-        counting.put(datum.key(), new Counting(file, stamp, datum.value().hashCode()));
-        take(LegacyKey.parse(datum.key()).orThrow(), datum.value());
+        counting.put(read.head().key(), new Counting(file, read));
+        take(read.content().orThrow());
     }
 
-    private void take(LegacyKey key, String value) {
-        if (value.isEmpty()) {
-            throw new DecodeException("has no value", "datum");
-        }
-        if (key instanceof LegacyKey.Service service) {
-            ServiceEntry read = ServiceJson.decode(service.key(), value).orThrow();
-            services.add(service.key());
-            change(service.key(), known -> with(read, known.instances()));
-        } else if (key instanceof LegacyKey.Instances list) {
-            SortedMap<InstanceKey, InstanceRecord> read =
-                    InstancesJson.decode(list.key(), value).orThrow();
-            lists.add(list.key());
-            change(list.key(), known -> with(known, read));
-        } else {
-            switches = Optional.of(SwitchesJson.decode(value).orThrow());
+    private void take(RecordFile.Content content) {
+        if (content instanceof RecordFile.Service service) {
+            services.add(service.entry().key());
+            change(service.entry().key(), known -> with(service.entry(), known.instances()));
+        } else if (content instanceof RecordFile.Instances list) {
+            lists.add(list.entry().key());
+            change(list.entry().key(), known -> with(known, list.entry().instances()));
+        } else if (content instanceof RecordFile.Switches read) {
+            switches = Optional.of(read.record());
         }
     }
 
@@ -153,6 +169,7 @@ public final class LoadedHome {
 
     /** All files have been given: what none of them had goes. */
     public Loaded end() {
+        parsedBefore = Map.of();
         for (ServiceKey key : table.entries().keySet()) {
             boolean listed = lists.contains(key);
             if (services.contains(key)) {
