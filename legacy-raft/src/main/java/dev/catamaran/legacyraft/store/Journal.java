@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,8 +140,8 @@ final class Journal implements AutoCloseable {
 
     /** Adds changes, durable when it returns; gives back how long it is now. */
     long append(List<Change> changes) throws IOException {
-        StringBuilder lines = new StringBuilder();
-        changes.forEach(change -> lines.append(line(change)).append('\n'));
+        StringJoiner lines = new StringJoiner("\n", "", "\n");
+        changes.forEach(change -> lines.add(line(change)));
         FileChannel channel = write(lines.toString());
         channel.force(false);
         return channel.position();

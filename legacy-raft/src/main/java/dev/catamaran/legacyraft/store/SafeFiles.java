@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -78,7 +79,14 @@ final class SafeFiles {
 
     /** As {@link #write}, but the caller syncs the folder. */
     void writeUnsynced(Path file, String text, boolean durable) throws IOException {
-        move(writeAside(text, durable), file);
+        Path whole = unfinished.resolve("w" + count++);
+        try {
+            replace(file, whole, text, durable);
+        } catch (NoSuchFileException noFolder) {
+            createFolder(unfinished);
+            createFolder(parent(file));
+            replace(file, whole, text, durable);
+        }
     }
 
     /**
@@ -122,9 +130,8 @@ final class SafeFiles {
         }
     }
 
-    private Path writeAside(String text, boolean durable) throws IOException {
-        createFolder(unfinished);
-        Path whole = unfinished.resolve("w" + count++);
+    private static void replace(Path file, Path whole, String text, boolean durable)
+            throws IOException {
         try (FileChannel channel =
                 FileChannel.open(
                         whole,
@@ -139,11 +146,6 @@ final class SafeFiles {
                 channel.force(true);
             }
         }
-        return whole;
-    }
-
-    private static void move(Path whole, Path file) throws IOException {
-        createFolder(parent(file));
         Files.move(
                 whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }

@@ -53,6 +53,9 @@ final class Text {
      * @param times how often the receiver decodes
      */
     static String escape(String json, int times) {
+        if (isUnescaped(json)) {
+            return json;
+        }
         String escaped = json;
         for (int i = 0; i < times; i++) {
             escaped = escaped.replace("%", "%25").replace("+", "%2B");
@@ -62,6 +65,9 @@ final class Text {
 
     /** What {@link #escape} was given; throws for text that it cannot have made. */
     static String unescape(String text, int times) {
+        if (isUnescaped(text)) {
+            return text;
+        }
         String decoded = text;
         try {
             for (int i = 0; i < times; i++) {
@@ -74,6 +80,11 @@ final class Text {
             throw new DecodeException("bad percent escape: " + e.getMessage(), "body", e);
         }
         return decoded;
+    }
+
+    /** Most lists are; to look for a letter is many times quicker than to replace none. */
+    private static boolean isUnescaped(String text) {
+        return text.indexOf('%') < 0 && text.indexOf('+') < 0;
     }
 
     /** Whether nothing but what {@link #escape} makes is escaped; lists are long, and many. */

@@ -118,7 +118,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         if (followsReal()) {
             return besideReal.submit(leader.get(), command, origin);
         }
-        return line.submit(leader.get(), command, origin).thenCompose(this::seenHere);
+        CompletableFuture<CommandForm.Result> end = line.submit(leader.get(), command, origin);
+        // the mirror reads behind barriers
+        return origin.kind() == WriteOrigin.Kind.MIRROR
+                ? end.thenApply(CommandForm.Result::result)
+                : end.thenCompose(this::seenHere);
     }
 
     private boolean followsReal() {

@@ -1,8 +1,9 @@
 package dev.catamaran.server.stack.legacy;
 
 import dev.catamaran.legacyraft.core.MemberState;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /** Those who wait until this member's copy has come to a position. Loop thread only. */
@@ -10,22 +11,21 @@ final class PositionWaiters {
 
     private record Waiter(long packed, CompletableFuture<Void> reached) {}
 
-    private final List<Waiter> waiters = new ArrayList<>();
+    private final Queue<Waiter> waiters =
+            new PriorityQueue<>(Comparator.comparingLong(Waiter::packed));
 
     void add(long packed, CompletableFuture<Void> reached) {
         waiters.add(new Waiter(packed, reached));
     }
 
-    /** Completes those for whom this state is far enough, and forgets all that have ended. */
+    /** Completes those for whom this state is far enough. */
     void wake(MemberState saved) {
-        for (Waiter waiter : List.copyOf(waiters)) {
-            if (saved.reached().packed() >= waiter.packed()) {
-                waiter.reached().complete(null);
-            }
+        while (!waiters.isEmpty() && waiters.element().packed() <= saved.reached().packed()) {
+            waiters.remove().reached().complete(null);
         }
-        forgetEnded();
     }
 
+    /** Forgets those who have given up. */
     void forgetEnded() {
         waiters.removeIf(waiter -> waiter.reached().isDone());
     }

@@ -231,7 +231,6 @@ final class RaftLoop {
     /** Completes when the copy has come as far. */
     void await(long packed, CompletableFuture<Void> reached) {
         waiters.add(packed, reached);
-        reached.whenComplete((done, failure) -> run(waiters::forgetEnded));
         state.ifPresent(waiters::wake);
     }
 
@@ -293,6 +292,7 @@ final class RaftLoop {
     }
 
     private void tick() {
+        waiters.forgetEnded();
         long now = System.nanoTime();
         long elapsedMs = (now - lastTickNanos) / 1_000_000;
         lastTickNanos = now;
