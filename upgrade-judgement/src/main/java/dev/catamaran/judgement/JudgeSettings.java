@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param dwellReports how many words must be heard from it in that time
  * @param reportIntervalMs interval of reports between members
  * @param staleAfterIntervals a report older than this many intervals says nothing any more
- * @param maxLagRecordsToFence no fence is put up while the mirror is further behind than this
+ * @param maxLagServicesToFence no fence is put up while the mirror is further behind than this
  * @param maxLagMsToFence no fence is put up while the mirror is further behind than this
  * @param fenceLimitMs how long a fence may stay up
  * @param pauseAfterFallBackMs how long automatic moves rest after a fence that fell back, so that
@@ -28,7 +28,7 @@ public record JudgeSettings(
         int dwellReports,
         long reportIntervalMs,
         int staleAfterIntervals,
-        long maxLagRecordsToFence,
+        long maxLagServicesToFence,
         long maxLagMsToFence,
         long fenceLimitMs,
         long pauseAfterFallBackMs,
@@ -69,7 +69,7 @@ public record JudgeSettings(
         requireNonNull(targetVersion, "targetVersion is null");
         requireNonNull(upgradePolicy, "upgradePolicy is null");
         requireNonNull(downgradePolicy, "downgradePolicy is null");
-        if (dwellMs < 0 || maxLagRecordsToFence < 0 || maxLagMsToFence < 0) {
+        if (dwellMs < 0 || maxLagServicesToFence < 0 || maxLagMsToFence < 0) {
             throw new IllegalArgumentException("dwellMs and the lag limits must not be negative");
         }
         if (dwellReports < 1 || reportIntervalMs < 1 || staleAfterIntervals < 1) {
@@ -91,7 +91,7 @@ public record JudgeSettings(
                 dwellReports,
                 newReportIntervalMs,
                 staleAfterIntervals,
-                maxLagRecordsToFence,
+                maxLagServicesToFence,
                 maxLagMsToFence,
                 newFenceLimitMs,
                 pauseAfterFallBackMs,
@@ -107,7 +107,7 @@ public record JudgeSettings(
                 dwellReports,
                 reportIntervalMs,
                 staleAfterIntervals,
-                maxLagRecordsToFence,
+                maxLagServicesToFence,
                 maxLagMsToFence,
                 fenceLimitMs,
                 pauseAfterFallBackMs,
@@ -135,7 +135,7 @@ public record JudgeSettings(
                 dwellReports,
                 reportIntervalMs,
                 staleAfterIntervals,
-                maxLagRecordsToFence,
+                maxLagServicesToFence,
                 maxLagMsToFence,
                 fenceLimitMs,
                 pauseAfterFallBackMs,

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * What the mirror knows of the two stacks at one moment.
  *
  * @param epoch epoch under which the mirror runs; empty when it does not run
- * @param lagRecords changed services of the source that wait to be carried over
+ * @param lagServices changed services of the source that wait to be carried over
  * @param lagMs how long the oldest of them has waited; 0 when none waits
  * @param lastFullPassAgeMs age of the last full pass that ended under {@code epoch}; empty when
  *     none did
@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  */
 public record MirrorEvidence(
         OptionalLong epoch,
-        long lagRecords,
+        long lagServices,
         long lagMs,
         OptionalLong lastFullPassAgeMs,
         boolean sourceComplete,
@@ -71,7 +71,7 @@ public record MirrorEvidence(
         requireNonNull(legacyDigest, "legacyDigest is null");
         requireNonNull(jraftDigest, "jraftDigest is null");
         neverBalancing = List.copyOf(neverBalancing);
-        if (lagRecords < 0 || lagMs < 0 || quarantined < 0 || lossyRecords < 0) {
+        if (lagServices < 0 || lagMs < 0 || quarantined < 0 || lossyRecords < 0) {
             throw new IllegalArgumentException("a count of the mirror is negative");
         }
         if (neverBalancingCount < neverBalancing.size()) {

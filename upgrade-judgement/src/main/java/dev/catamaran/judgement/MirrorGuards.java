@@ -75,18 +75,18 @@ final class MirrorGuards {
 
     private void lag(List<Reason> reasons) {
         JudgeSettings settings = situation.settings();
-        if (mirror.lagRecords() > settings.maxLagRecordsToFence()
+        if (mirror.lagServices() > settings.maxLagServicesToFence()
                 || mirror.lagMs() > settings.maxLagMsToFence()) {
             reasons.add(
                     reason(
                             Rule.MIRROR_BEHIND,
                             "the mirror is behind by "
-                                    + mirror.lagRecords()
-                                    + " records and "
+                                    + mirror.lagServices()
+                                    + " services and "
                                     + mirror.lagMs()
                                     + " ms; a fence can drain "
-                                    + settings.maxLagRecordsToFence()
-                                    + " records and "
+                                    + settings.maxLagServicesToFence()
+                                    + " services and "
                                     + settings.maxLagMsToFence()
                                     + " ms",
                             "wait until it has caught up, or lower the rate of writes"));
@@ -95,7 +95,7 @@ final class MirrorGuards {
 
     /** While records wait, unequal digests are to be expected: the fence will tell. */
     private void digests(List<Reason> reasons) {
-        if (mirror.lagRecords() > 0 || mirror.digestsEqual()) {
+        if (mirror.lagServices() > 0 || mirror.digestsEqual()) {
             return;
         }
         String evidence =

@@ -220,7 +220,7 @@ class PolicyTest {
                 base.dwellReports(),
                 base.reportIntervalMs(),
                 intervals,
-                base.maxLagRecordsToFence(),
+                base.maxLagServicesToFence(),
                 base.maxLagMsToFence(),
                 base.fenceLimitMs(),
                 base.pauseAfterFallBackMs(),

@@ -219,10 +219,10 @@ final class Scene {
     }
 
     static MirrorEvidence mirror(
-            long epoch, long lagRecords, long lagMs, String legacy, String jraft) {
+            long epoch, long lagServices, long lagMs, String legacy, String jraft) {
         return new MirrorEvidence(
                 OptionalLong.of(epoch),
-                lagRecords,
+                lagServices,
                 lagMs,
                 OptionalLong.of(500),
                 true,

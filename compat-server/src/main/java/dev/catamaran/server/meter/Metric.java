@@ -29,8 +29,8 @@ public enum Metric {
     WRITES_WAITING("writes_waiting", Type.GAUGE, "Writes that wait for a fence or an election"),
 
     MIRROR_RUNNING("mirror_running", Type.GAUGE, "Whether this member mirrors now"),
-    MIRROR_LAG_RECORDS(
-            "mirror_lag_records", Type.GAUGE, "Changed services that are not mirrored yet"),
+    MIRROR_LAG_RECORDS("mirror_lag_records", Type.GAUGE, "Records that are not mirrored yet"),
+    MIRROR_LAG_SERVICES("mirror_lag_services", Type.GAUGE, "Services with changes that wait"),
     MIRROR_LAG_SECONDS("mirror_lag_seconds", Type.GAUGE, "Age of the oldest of them"),
     MIRROR_COPIED("mirror_copied_total", Type.COUNTER, "Records that this member has mirrored"),
     MIRROR_FAILED(

@@ -33,7 +33,8 @@ public final class MirrorMeter implements Meter {
         if (!status.running()) {
             return;
         }
-        scrape.put(Metric.MIRROR_LAG_RECORDS, status.lagRecords());
+        scrape.put(Metric.MIRROR_LAG_RECORDS, mirror.lagRecords());
+        scrape.put(Metric.MIRROR_LAG_SERVICES, status.lagServices());
         scrape.put(Metric.MIRROR_LAG_SECONDS, status.lagMs() / MILLIS);
         PassReport pass = mirror.lastPass();
         pass.heldBack()

@@ -16,6 +16,9 @@ final class Balance {
     /** A copy is applied everywhere in a fraction of this; what differs longer differs for good. */
     static final Duration SETTLED = Duration.ofSeconds(2);
 
+    /** Differences that are counted one by one; a status must stay cheap. */
+    private static final int COUNTED = 5_000;
+
     private Digest legacy = RegistryTable.EMPTY.digest();
     private Digest jraft = RegistryTable.EMPTY.digest();
     private long sinceNanos;
@@ -33,6 +36,12 @@ final class Balance {
             requireNonNull(legacy, "legacy is null");
             requireNonNull(jraft, "jraft is null");
         }
+    }
+
+    /** How many records differ; above {@value #COUNTED}, at least so many do. For any thread. */
+    static long apart(RegistryTable one, RegistryTable other) {
+        int surplus = Math.abs(one.recordCount() - other.recordCount());
+        return surplus >= COUNTED ? surplus : one.differingRecords(other, COUNTED).size();
     }
 
     Look look(Digest legacyNow, Digest jraftNow, long nowNanos) {

@@ -38,7 +38,6 @@ public final class Mirror implements AutoCloseable {
     private static final Duration SHORTEST_TURN = Duration.ofMillis(10);
     private static final Duration BARRIER = Duration.ofSeconds(3);
     private static final Duration COPY = Duration.ofSeconds(10);
-    private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 
     /** Services looked at in one turn; bounds the time until a drain is served. */
     private static final int BATCH = 256;
@@ -91,6 +90,14 @@ public final class Mirror implements AutoCloseable {
 
     public MirrorStatus status() {
         return status;
+    }
+
+    /** Records that the target does not hold yet as the source does; see {@link Balance#apart}. */
+    public long lagRecords() {
+        return status.lagServices() == 0
+                ? 0
+                : Math.max(
+                        1, Balance.apart(stack(Stack.LEGACY).table(), stack(Stack.JRAFT).table()));
     }
 
     /** The last full pass that ended under the assignment of now. */
@@ -330,21 +337,7 @@ public final class Mirror implements AutoCloseable {
                 new Checkpoint(now.epoch(), from.groups(), source.table().digest().hex());
         lastPass = progress.passed(plan, reached, clockwork.nanoTime(), clockwork.wallMs());
         clockwork.reach(Failpoint.PASS_ENDED);
-        tell(now, plan, startedNanos);
-    }
-
-    private void tell(Assignment now, ReconcilePlan<?> plan, long startedNanos) {
-        if (!plan.isEmpty()) {
-            LOG.info(
-                    "full-pass from={} epoch={} commands={} quarantined={} tookMs={}"
-                            + " because=\"{}\"",
-                    now.from(),
-                    now.epoch(),
-                    plan.commands().size(),
-                    plan.held(),
-                    (clockwork.nanoTime() - startedNanos) / 1_000_000,
-                    plan.because());
-        }
+        progress.tell(now, plan, clockwork.nanoTime() - startedNanos);
     }
 
     private Drained drainNow(long epoch, StackPosition sealed, long deadlineNanos) {
@@ -385,11 +378,7 @@ public final class Mirror implements AutoCloseable {
     }
 
     private void pause(String what, String because) {
-        progress.pauseUntilNanos = clockwork.nanoTime() + FAILURE_PAUSE.toNanos();
-        if (!because.equals(progress.lastProblem)) {
-            progress.lastProblem = because;
-            LOG.info("{} because=\"{}\"", what, because);
-        }
+        progress.pause(what, because, clockwork.nanoTime());
     }
 
     private RegistryStack stack(Stack id) {

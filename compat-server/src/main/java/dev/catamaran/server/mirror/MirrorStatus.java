@@ -16,10 +16,10 @@ import java.util.OptionalLong;
  * @param epoch epoch it runs under
  * @param from stack copied from; empty when nothing is mirrored
  * @param to stack copied to; empty when nothing is mirrored
- * @param lagRecords services changed in the source and not yet copied, at least 1 while the stacks
+ * @param lagServices services changed in the source and not yet copied, at least 1 while the stacks
  *     differ and one of them has just changed
  * @param lagMs age of the oldest of them in milliseconds
- * @param legacyDigest digest of the legacy stack at the moment of {@code lagRecords}; empty when
+ * @param legacyDigest digest of the legacy stack at the moment of {@code lagServices}; empty when
  *     nothing is mirrored
  * @param jraftDigest digest of the JRaft stack at that moment
  * @param fullPassAtMs wall clock (epoch milliseconds) at which the last full pass ended
@@ -34,7 +34,7 @@ public record MirrorStatus(
         long epoch,
         Optional<Stack> from,
         Optional<Stack> to,
-        long lagRecords,
+        long lagServices,
         long lagMs,
         Optional<String> legacyDigest,
         Optional<String> jraftDigest,

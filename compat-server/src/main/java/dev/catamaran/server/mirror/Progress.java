@@ -4,12 +4,18 @@ import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.server.stack.Checkpoint;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the mirror's thread remembers between turns; touched by it only. */
 final class Progress {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Mirror.class);
+    private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 
     Optional<Assignment> assignment = Optional.empty();
     boolean complete;
@@ -35,7 +41,7 @@ final class Progress {
     long failed;
     int quarantined;
     List<Loss> findings = List.of();
-    String lastProblem = "";
+    private String lastProblem = "";
 
     private Progress(long nowNanos) {
         this.pauseUntilNanos = nowNanos;
@@ -92,6 +98,30 @@ final class Progress {
                 quarantined,
                 complete && whole,
                 findings);
+    }
+
+    /** Nothing is copied for a moment; the log has each reason once. */
+    void pause(String what, String because, long nowNanos) {
+        pauseUntilNanos = nowNanos + FAILURE_PAUSE.toNanos();
+        if (!because.equals(lastProblem)) {
+            lastProblem = because;
+            LOG.info("{} because=\"{}\"", what, because);
+        }
+    }
+
+    /** Logs a full pass that has found something. */
+    void tell(Assignment now, ReconcilePlan<?> plan, long tookNanos) {
+        if (!plan.isEmpty()) {
+            LOG.info(
+                    "full-pass from={} epoch={} commands={} quarantined={} tookMs={}"
+                            + " because=\"{}\"",
+                    now.from(),
+                    now.epoch(),
+                    plan.commands().size(),
+                    plan.held(),
+                    tookNanos / 1_000_000,
+                    plan.because());
+        }
     }
 
     static Progress none(long nowNanos) {

@@ -84,7 +84,7 @@ public final class MovePlans {
                         new MovePlan.Facts(
                                 state,
                                 primary.table().recordCount(),
-                                mirror.status().lagRecords(),
+                                mirror.status().lagServices(),
                                 trip,
                                 fences.last(),
                                 limits));

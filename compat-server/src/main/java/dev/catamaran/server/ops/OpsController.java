@@ -130,7 +130,8 @@ public final class OpsController {
             }
         }
         ObjectNode node = JSON.createObjectNode();
-        for (String field : List.of("from", "to", "lagRecords", "lagMs", "fullPassAt")) {
+        for (String field :
+                List.of("from", "to", "lagRecords", "lagServices", "lagMs", "fullPassAt")) {
             node.putNull(field);
         }
         node.put("unknown", "the member that runs the mirror did not answer");

@@ -257,7 +257,8 @@ public final class StatusReport implements Readiness {
         node.put("member", status.running() ? members.self() : "");
         node.put("from", status.from().map(StatusReport::name).orElse(null));
         node.put("to", status.to().map(StatusReport::name).orElse(null));
-        node.put("lagRecords", status.lagRecords());
+        node.put("lagRecords", mirror.lagRecords());
+        node.put("lagServices", status.lagServices());
         node.put("lagMs", status.lagMs());
         node.put(
                 "fullPassAt",

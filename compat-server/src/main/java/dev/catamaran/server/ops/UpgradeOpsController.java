@@ -64,14 +64,14 @@ final class UpgradeOpsController {
     /** What the mirror has left to do, wherever it runs; 0 where nobody can tell. */
     private CompletableFuture<Long> tasks() {
         if (group.isLeader() || group.leader().isEmpty()) {
-            return CompletableFuture.completedFuture(mirror.status().lagRecords());
+            return CompletableFuture.completedFuture(mirror.status().lagServices());
         }
         return leadership
                 .forward("GET", "mirror", NO_BODY)
                 .thenApply(
                         answer -> {
                             try {
-                                return JSON.readTree(answer.json()).path("lagRecords").asLong(0);
+                                return JSON.readTree(answer.json()).path("lagServices").asLong(0);
                             } catch (JacksonException notJson) {
                                 return 0L;
                             }

@@ -89,7 +89,7 @@ public final class EvidenceSource {
         List<Loss> blocking = now.findings().stream().filter(Loss::blocking).toList();
         return new MirrorEvidence(
                 OptionalLong.of(now.epoch()),
-                now.lagRecords(),
+                now.lagServices(),
                 now.lagMs(),
                 age(now.fullPassAtMs()),
                 now.sourceComplete(),

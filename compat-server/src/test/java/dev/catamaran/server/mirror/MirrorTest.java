@@ -66,7 +66,7 @@ class MirrorTest {
         assertThat(jraft.origins())
                 .isNotEmpty()
                 .containsOnly(new WriteOrigin(WriteOrigin.Kind.MIRROR, 1, 1));
-        await().until(() -> mirror.status().lagRecords() == 0);
+        await().until(() -> mirror.status().lagServices() == 0);
     }
 
     @Test
@@ -77,7 +77,7 @@ class MirrorTest {
         for (int write = 0; write < 2_000; write++) {
             legacy.put(put("a", write % 50, Integer.toString(write)));
             MirrorStatus status = mirror.status();
-            assertThat(status.lagRecords() > 0 || balanced(status)).as("write " + write).isTrue();
+            assertThat(status.lagServices() > 0 || balanced(status)).as("write " + write).isTrue();
         }
         awaitEqual();
     }
@@ -89,7 +89,7 @@ class MirrorTest {
         // of a change of the target the mirror is not told
         jraft.put(put("only-here", 1, "1"));
 
-        await().until(() -> !balanced(mirror.status()) && mirror.status().lagRecords() == 0);
+        await().until(() -> !balanced(mirror.status()) && mirror.status().lagServices() == 0);
     }
 
     private static boolean balanced(MirrorStatus status) {
@@ -214,7 +214,7 @@ class MirrorTest {
             slow.start();
             slow.assign(Optional.of(TO_JRAFT));
             awaitEqual();
-            await().until(() -> slow.status().lagRecords() == 0);
+            await().until(() -> slow.status().lagServices() == 0);
 
             for (int i = 20; i < 40; i++) {
                 legacy.put(put("svc-" + i, 1, "1"));
