@@ -43,7 +43,7 @@ class AuditBeans {
     QuarantineWatch quarantineWatch(
             Mirror mirror, LegacyStack legacy, AuditDesk audit, ScheduledExecutorService timer) {
         return new QuarantineWatch(
-                () -> mirror.status().quarantined(),
+                () -> mirror.status().weighed(),
                 () -> mirror.lastPass().because(),
                 () -> legacy.state().map(state -> state.heldBack().size()).orElse(0),
                 audit,

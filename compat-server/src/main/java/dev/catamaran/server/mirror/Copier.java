@@ -45,7 +45,7 @@ final class Copier {
     private final Set<ServiceKey> left = new LinkedHashSet<>();
     private final AtomicReference<String> problem = new AtomicReference<>("");
     private final AtomicLong done = new AtomicLong();
-    private boolean late;
+    private volatile boolean late;
 
     /**
      * A copier.
@@ -135,7 +135,8 @@ final class Copier {
     private CompletableFuture<Void> inOrder(ServiceKey key, List<RegistryCommand> commands) {
         CompletableFuture<Boolean> chain = CompletableFuture.completedFuture(true);
         for (List<RegistryCommand> group : groups(commands)) {
-            chain = chain.thenCompose(fine -> fine ? together(key, group) : drop(group));
+            // once it is given up, the next copier sends newer records
+            chain = chain.thenCompose(fine -> fine && !late ? together(key, group) : drop(group));
         }
         return chain.thenAccept(
                 fine -> {

@@ -2,10 +2,12 @@ package dev.catamaran.server.mirror;
 
 import dev.catamaran.registry.records.ServiceKey;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * Services that changed in the source and are not yet known to be equal in the target, each with
@@ -13,9 +15,21 @@ import java.util.Set;
  */
 final class DirtyServices {
 
+    /**
+     * Records of a slice: some milliseconds of work, which is all that a client may wait behind.
+     */
+    static final int SLICE = 500;
+
+    /**
+     * Time constant of the rate of changes: a second after clients have stopped, little is left.
+     */
+    private static final double MEMORY_NANOS = 250e6;
+
     private final Map<ServiceKey, Long> sinceNanos = new LinkedHashMap<>();
 
     private boolean hurried;
+    private double lastPerSecond;
+    private long lastNanos;
 
     /** The next batch does not linger. */
     synchronized void hurry() {
@@ -24,15 +38,36 @@ final class DirtyServices {
 
     synchronized void add(ServiceKey key, long nowNanos) {
         sinceNanos.putIfAbsent(key, nowNanos);
+        lastPerSecond = perSecond(nowNanos) + 1e9 / MEMORY_NANOS;
+        lastNanos = nowNanos;
     }
 
-    /** Takes a batch if it is full or its oldest has lingered for so long; otherwise none. */
-    synchronized Map<ServiceKey, Long> takeDue(int batch, Duration linger, long nowNanos) {
-        boolean due = hurried;
-        hurried = false;
-        return due || size() >= batch || oldestMs(nowNanos) >= linger.toMillis()
-                ? take(batch)
-                : Map.of();
+    /** How many changes come in a second, as an exponentially weighted moving average. */
+    synchronized double perSecond(long nowNanos) {
+        return lastPerSecond * Math.exp(-Math.max(0, nowNanos - lastNanos) / MEMORY_NANOS);
+    }
+
+    /**
+     * Takes a slice once the oldest has lingered for so long; a whole batch if that is full,
+     * hurried, or a third overdue because slices do not keep up; otherwise none.
+     *
+     * @param records how large a service is
+     */
+    synchronized Map<ServiceKey, Long> takeDue(
+            int batch, Duration linger, ToIntFunction<ServiceKey> records, long nowNanos) {
+        if (hurried || size() >= batch || oldestMs(nowNanos) >= linger.toMillis() * 4 / 3) {
+            hurried = false;
+            return take(batch);
+        }
+        if (oldestMs(nowNanos) < linger.toMillis()) {
+            return Map.of();
+        }
+        int services = 0;
+        Iterator<ServiceKey> oldestFirst = sinceNanos.keySet().iterator();
+        for (int room = SLICE; room > 0 && oldestFirst.hasNext(); services++) {
+            room -= records.applyAsInt(oldestFirst.next());
+        }
+        return take(services);
     }
 
     /** Takes up to {@code most} services, oldest first. */

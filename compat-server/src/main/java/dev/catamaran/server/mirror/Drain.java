@@ -2,8 +2,6 @@ package dev.catamaran.server.mirror;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.registry.reconcile.Reconcile;
-import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.server.stack.RegistryStack;
@@ -25,7 +23,7 @@ final class Drain {
 
     private final RegistryStack source;
     private final RegistryStack target;
-    private final ReconcileLimits limits;
+
     private final Assignment assignment;
     private final long deadlineNanos;
     private final Waits waits;
@@ -36,13 +34,12 @@ final class Drain {
     Drain(
             RegistryStack source,
             RegistryStack target,
-            ReconcileLimits limits,
             Assignment assignment,
             long deadlineNanos,
             Waits waits) {
         this.source = requireNonNull(source, "source is null");
         this.target = requireNonNull(target, "target is null");
-        this.limits = requireNonNull(limits, "limits is null");
+
         this.assignment = assignment;
         this.deadlineNanos = deadlineNanos;
         this.waits = requireNonNull(waits, "waits is null");
@@ -74,8 +71,7 @@ final class Drain {
                     waits.pause(RETRY);
                     continue;
                 }
-                ReconcilePlan<RegistryCommand> plan =
-                        Reconcile.all(all.table(), true, target.table(), limits);
+                ReconcilePlan<RegistryCommand> plan = quarantine.weigh(all, target.copy());
                 if (plan.held() > 0) {
                     return Drained.not(sealed, plan.because());
                 }
@@ -119,12 +115,16 @@ final class Drain {
     /** Answers what stood in its way; empty if nothing did. */
     private String copyChanged(DirtyServices changed, Quarantine quarantine)
             throws InterruptedException, Waits.NotInTime {
-        Tail tail = quarantine.tail(changed.keys(), source, target);
-        if (tail.tooMany() || tail.commands().isEmpty()) {
+        List<RegistryCommand> commands =
+                quarantine
+                        .tail(changed.keys(), source.copy(), target.copy())
+                        .map(Tail::commands)
+                        .orElse(List.of());
+        if (commands.isEmpty()) {
             return "";
         }
         Copier copier = new Copier(target, assignment, waits.left(deadlineNanos), waits);
-        copier.copy(tail.commands());
+        copier.copy(commands);
         barrier();
         return copier.problem();
     }

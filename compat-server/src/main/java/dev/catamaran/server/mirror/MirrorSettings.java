@@ -18,8 +18,11 @@ public record MirrorSettings(ReconcileLimits limits, Duration fullPassInterval, 
     /** The linger of a server: far below the lag at which the judge puts up no fence. */
     public static final Duration LINGER = Duration.ofMillis(200);
 
-    private static final int BUSY = 16;
-    private static final int BUSY_LINGERS = 5;
+    /** Changes a second up to which that holds. */
+    private static final double CALM = 20;
+
+    /** With {@link #LINGER} three seconds: still below the lag at which no fence is put up. */
+    private static final int MOST_LINGERS = 15;
 
     public MirrorSettings {
         requireNonNull(limits, "limits is null");
@@ -33,10 +36,10 @@ public record MirrorSettings(ReconcileLimits limits, Duration fullPassInterval, 
     }
 
     /**
-     * How long changes linger after a batch of so many commands. While clients are busy it is
-     * longer: more changes coalesce, and the mirror takes less from them.
+     * How long changes linger while so many come in a second. 1.x writes a whole list for each
+     * copy, so the busier clients are, the more seldom the mirror takes that from them.
      */
-    Duration lingerAfter(int commands) {
-        return commands < BUSY ? linger : linger.multipliedBy(BUSY_LINGERS);
+    Duration lingerAt(double perSecond) {
+        return linger.multipliedBy((long) Math.max(1, Math.min(MOST_LINGERS, perSecond / CALM)));
     }
 }

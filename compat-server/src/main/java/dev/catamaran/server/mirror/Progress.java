@@ -4,6 +4,7 @@ import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.server.stack.Checkpoint;
+import dev.catamaran.server.stack.RegistryStack.Copy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +33,14 @@ final class Progress {
     Optional<Long> passing = Optional.empty();
 
     OptionalLong fullPassAtMs = OptionalLong.empty();
+    PassReport lastPass = PassReport.NONE;
     long pauseUntilNanos;
     long copied;
 
-    /** Commands of the last batch of the tail; 0 if the next is to linger no longer for them. */
-    int lastBatch;
+    /** Loads of both stacks together, as the last full pass found them. */
+    long loads;
 
+    final Unbalanced unbalanced = new Unbalanced();
     long failed;
     int quarantined;
     List<Loss> findings = List.of();
@@ -55,18 +58,21 @@ final class Progress {
      */
     record Waiting(int services, long oldestMs) {}
 
-    /** Whether everything is to be compared now; {@code whole} is what both stacks say. */
-    boolean wantsPass(long nowNanos, MirrorSettings settings, boolean whole) {
-        long intervalNanos = settings.fullPassInterval().toNanos();
-        return !complete || moved || (partial && whole) || nowNanos - fullPassNanos > intervalNanos;
+    /** Whether everything is to be compared now. */
+    boolean wantsPass(long nowNanos, MirrorSettings settings, Copy source, Copy target) {
+        return !complete
+                || moved
+                || (partial && source.complete() && target.complete())
+                || source.loads() + target.loads() != loads
+                || nowNanos - fullPassNanos > settings.fullPassInterval().toNanos();
     }
 
     /** A full pass has ended, and this is what it came to. */
-    PassReport passed(
+    void passed(
             ReconcilePlan<RegistryCommand> plan, Checkpoint reached, long nowNanos, long wallMs) {
         boolean all = !partial && plan.held() == 0 && findings.stream().noneMatch(Loss::blocking);
         moved = false;
-        PassReport report =
+        lastPass =
                 PassReport.of(
                         plan,
                         all ? Optional.of(reached) : Optional.empty(),
@@ -77,7 +83,6 @@ final class Progress {
         fullPassAtMs = OptionalLong.of(wallMs);
         quarantined = (int) Math.min(Integer.MAX_VALUE, plan.held());
         passing = Optional.empty();
-        return report;
     }
 
     /** What the mirror tells of itself; {@code whole} is what the source says of itself. */

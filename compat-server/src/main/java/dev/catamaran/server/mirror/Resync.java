@@ -28,6 +28,9 @@ public final class Resync {
     private static final Duration BARRIER = Duration.ofSeconds(3);
     private static final Duration COPY = Duration.ofSeconds(10);
 
+    private static final String HELD_BACK =
+            "it would remove records whose deletion the mirror holds back";
+
     private final Mirror mirror;
     private final Map<Stack, RegistryStack> stacks;
     private final ReconcileLimits limits;
@@ -93,15 +96,24 @@ public final class Resync {
             return;
         }
         long removals = 0;
+        boolean heldBack = false;
         for (ServiceKey key : work.services) {
             ResyncPlan plan = work.plan(key);
             work.differing += plan.missing().size();
-            removals += plan.removals();
+            removals += Tail.removed(plan.missing(), work.target().table());
+            heldBack |= plan.missing().stream().anyMatch(mirror::holdsBack);
             if (dryRun) {
                 work.count(plan.commands());
             }
         }
-        if (removals > limits.maxDeletes()) {
+        if (heldBack) {
+            answer.complete(
+                    new Resynced.Refused(
+                            "quarantine",
+                            HELD_BACK,
+                            "look at GET /catamaran/v1/diff; register them again, or confirm"
+                                    + " with POST /catamaran/v1/mirror/confirm-deletes"));
+        } else if (removals > limits.maxDeletes()) {
             answer.complete(
                     new Resynced.Refused(
                             "quarantine",
@@ -126,6 +138,10 @@ public final class Resync {
         List<RegistryCommand> commands = new ArrayList<>();
         for (ServiceKey key : work.services.subList(from, end)) {
             commands.addAll(work.plan(key).commands());
+        }
+        if (commands.stream().anyMatch(mirror::holdsBack)) {
+            answer.complete(work.done(HELD_BACK));
+            return;
         }
         Copier copier = new Copier(work.target(), work.assignment, COPY, mirror.waits());
         copier.copy(commands);

@@ -50,10 +50,6 @@ record ResyncPlan(List<RegistryCommand> again, List<RegistryCommand> missing) {
                 missing.stream().filter(scope::has).toList());
     }
 
-    long removals() {
-        return missing.stream().filter(Tail::deletes).count();
-    }
-
     /** All of it, in the order in which it is to be submitted. */
     List<RegistryCommand> commands() {
         List<RegistryCommand> all = new ArrayList<>(again);

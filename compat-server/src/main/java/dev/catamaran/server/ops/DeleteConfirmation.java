@@ -59,7 +59,16 @@ public final class DeleteConfirmation {
         if (!confirmed(new String(body, StandardCharsets.UTF_8))) {
             return refused(
                     held + " deletions are held back",
-                    "look at /catamaran/v1/diff, then repeat with the body {\"confirm\":true}");
+                    "look at /catamaran/v1/diff, then repeat with the body {\"confirm\":true,"
+                            + "\"held\":"
+                            + held
+                            + "}");
+        }
+        int seen = JSON.readTree(body).path("held").asInt(held);
+        if (seen < held) {
+            return refused(
+                    held + " deletions are held back, not " + seen,
+                    "look at /catamaran/v1/diff again, then confirm that many");
         }
         return audit.ordered(
                         caller,
@@ -70,7 +79,7 @@ public final class DeleteConfirmation {
                             if (!recorded) {
                                 return Leadership.notOnRecord();
                             }
-                            mirror.confirmDeletes();
+                            mirror.confirmDeletes(held);
                             LOG.info("deletes-confirmed held={}", held);
                             return new OpsAnswer(OpsAnswer.OK, "{\"confirmed\":" + held + "}");
                         });

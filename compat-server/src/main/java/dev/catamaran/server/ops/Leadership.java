@@ -43,7 +43,7 @@ public final class Leadership {
     private static final Duration FORWARD = Duration.ofSeconds(8);
 
     /** Longest that an order waits for the mirror. */
-    private static final Duration PREPARE = Duration.ofSeconds(1);
+    private static final Duration PREPARE = Duration.ofSeconds(3);
 
     /** What it can mean that this member knows of no leader. */
     private static final String NO_LEADER =

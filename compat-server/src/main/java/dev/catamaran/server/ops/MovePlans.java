@@ -94,7 +94,9 @@ public final class MovePlans {
         pause.put("atMostMs", plan.atMost().toMillis());
         pause.put("because", plan.because());
         List<Loss> losses =
-                to == Phase.LEGACY ? List.of() : Unbalanced.findings(primary, primary.table());
+                to == Phase.LEGACY
+                        ? List.of()
+                        : new Unbalanced().findings(primary, primary.table());
         node.put("lossesCount", losses.size());
         node.set("losses", LossJson.of(MovePlan.named(losses)));
         return node.toString();

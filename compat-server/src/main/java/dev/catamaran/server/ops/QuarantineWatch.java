@@ -7,6 +7,7 @@ import dev.catamaran.server.transition.AuditNote;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -20,7 +21,7 @@ public final class QuarantineWatch {
 
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    private final IntSupplier mirror;
+    private final Supplier<OptionalInt> mirror;
     private final Supplier<String> because;
     private final IntSupplier legacy;
     private final AuditDesk audit;
@@ -34,14 +35,15 @@ public final class QuarantineWatch {
     /**
      * A watch; call {@link #start()}.
      *
-     * @param mirror how many deletions the mirror holds back
+     * @param mirror how many deletions the mirror holds back; empty while none runs here, or it has
+     *     not weighed them yet
      * @param because why it does
      * @param legacy how many the legacy stack holds back
      * @param audit takes it on record
      * @param timer looks; owned by the caller
      */
     public QuarantineWatch(
-            IntSupplier mirror,
+            Supplier<OptionalInt> mirror,
             Supplier<String> because,
             IntSupplier legacy,
             AuditDesk audit,
@@ -63,7 +65,10 @@ public final class QuarantineWatch {
     }
 
     void look() {
-        mirrorHeld = look(mirrorHeld, mirror.getAsInt(), "the mirror", because.get());
+        OptionalInt held = mirror.get();
+        // who hands the mirror over has not ended its quarantine
+        mirrorHeld =
+                held.isPresent() && look(mirrorHeld, held.getAsInt(), "the mirror", because.get());
         legacyHeld =
                 look(
                         legacyHeld,

@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +57,9 @@ public final class CopiesCheck {
     private Copies byDigests = Copies.UNSEEN;
 
     private BusyServices busy = new BusyServices();
+
+    /** Who has left a question of this look open: each further one would cost as much patience. */
+    private final Set<String> silent = new HashSet<>();
 
     /**
      * What is known of all members' copies.
@@ -112,6 +117,7 @@ public final class CopiesCheck {
             busy = new BusyServices();
             return;
         }
+        silent.clear();
         Map<Stack, RegistryTable> tables = own.tables();
         SortedMap<String, CopyForm.Answer> answers = ask(tables);
         Map<Stack, Map<ServiceKey, String>> here = new EnumMap<>(Stack.class);
@@ -222,10 +228,17 @@ public final class CopiesCheck {
             String here = own.records(CopyForm.word(place.stack()), place.service().text());
             return Optional.of(CopyForm.readRecords(here.getBytes(StandardCharsets.UTF_8)));
         }
-        return client.send("GET", member, query(place), "application/json", NO_BODY, PATIENCE)
-                .handle((response, failure) -> Optional.ofNullable(response))
-                .join()
-                .filter(response -> response.status() == OK)
+        if (silent.contains(member)) {
+            return Optional.empty();
+        }
+        Optional<MemberClient.MemberResponse> answer =
+                client.send("GET", member, query(place), "application/json", NO_BODY, PATIENCE)
+                        .handle((response, failure) -> Optional.ofNullable(response))
+                        .join();
+        if (answer.isEmpty()) {
+            silent.add(member);
+        }
+        return answer.filter(response -> response.status() == OK)
                 .map(response -> CopyForm.readRecords(response.body()));
     }
 

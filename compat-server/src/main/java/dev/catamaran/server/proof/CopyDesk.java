@@ -69,12 +69,12 @@ public final class CopyDesk {
     }
 
     /**
-     * The answer to another member's question; empty while this one does not know its phase, or its
-     * copies are not whole.
+     * The answer to another member's question; empty while this one does not know its phase. What
+     * it cannot read is missing in its digests, as it is for its clients.
      */
     public Optional<String> answer(byte[] question) {
         TransitionView view = watch.view();
-        if (!view.mayWrite() || !stacks.values().stream().allMatch(RegistryStack::complete)) {
+        if (!view.mayWrite()) {
             return Optional.empty();
         }
         Map<Stack, String> asked = CopyForm.readQuestion(question);

@@ -3,6 +3,8 @@ package dev.catamaran.server.proof;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,6 +22,11 @@ public final class Rounds implements AutoCloseable {
 
     /** One part of work, so many of rest: 5 % of a core. */
     private static final int RESTS = 19;
+
+    /** The same for 1 %, as far as a rest of {@link #LONG_REST} allows. */
+    private static final int QUIET_RESTS = 99;
+
+    private static final Duration LONG_REST = Duration.ofMinutes(1);
 
     private final String name;
     private final Duration rest;
@@ -70,8 +77,8 @@ public final class Rounds implements AutoCloseable {
     }
 
     Duration restAfter(Duration took) {
-        Duration share = took.multipliedBy(RESTS);
-        return share.compareTo(rest) > 0 ? share : rest;
+        Duration quiet = Collections.min(List.of(took.multipliedBy(QUIET_RESTS), LONG_REST));
+        return Collections.max(List.of(rest, quiet, took.multipliedBy(RESTS)));
     }
 
     @Override

@@ -67,7 +67,7 @@ public interface RegistryStack {
      * is absent needs both together.
      */
     default Copy copy() {
-        return new Copy(table(), complete());
+        return new Copy(table(), complete(), 0);
     }
 
     /**
@@ -75,8 +75,10 @@ public interface RegistryStack {
      *
      * @param table as {@link #table()}
      * @param complete as {@link #complete()}
+     * @param loads how often it was replaced as a whole, from a snapshot or from files; what is
+     *     gone after that need not have been removed by anybody
      */
-    record Copy(RegistryTable table, boolean complete) {
+    record Copy(RegistryTable table, boolean complete, long loads) {
         public Copy {
             requireNonNull(table, "table is null");
         }

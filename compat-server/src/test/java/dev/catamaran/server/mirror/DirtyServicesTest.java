@@ -2,8 +2,10 @@ package dev.catamaran.server.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.records.ServiceKey;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Batches by size and by time. */
@@ -20,8 +22,9 @@ class DirtyServicesTest {
         dirty.add(key("a"), 190 * MS);
         dirty.add(key("b"), 190 * MS);
 
-        assertThat(dirty.takeDue(3, LINGER, 199 * MS)).isEmpty();
-        assertThat(dirty.takeDue(3, LINGER, 200 * MS)).containsOnlyKeys(key("a"), key("b"));
+        assertThat(dirty.takeDue(3, LINGER, any -> 1, 199 * MS)).isEmpty();
+        assertThat(dirty.takeDue(3, LINGER, any -> 1, 200 * MS))
+                .containsOnlyKeys(key("a"), key("b"));
     }
 
     @Test
@@ -30,18 +33,43 @@ class DirtyServicesTest {
         dirty.add(key("b"), 0);
         dirty.add(key("c"), 0);
 
-        assertThat(dirty.takeDue(2, LINGER, 0)).containsOnlyKeys(key("a"), key("b"));
-        assertThat(dirty.takeDue(2, LINGER, 0)).isEmpty();
+        assertThat(dirty.takeDue(2, LINGER, any -> 1, 0)).containsOnlyKeys(key("a"), key("b"));
+        assertThat(dirty.takeDue(2, LINGER, any -> 1, 0)).isEmpty();
     }
 
     @Test
     void oneBatchGoesAtOnceWhenItIsHurried() {
         dirty.add(key("a"), 0);
         dirty.hurry();
-        assertThat(dirty.takeDue(3, LINGER, 0)).containsOnlyKeys(key("a"));
+        assertThat(dirty.takeDue(3, LINGER, any -> 1, 0)).containsOnlyKeys(key("a"));
 
         dirty.add(key("b"), 0);
-        assertThat(dirty.takeDue(3, LINGER, 0)).isEmpty();
+        assertThat(dirty.takeDue(3, LINGER, any -> 1, 0)).isEmpty();
+    }
+
+    @Test
+    void largeServicesGoInSlicesUntilTheyAreOverdue() {
+        List.of("a", "b", "c", "d", "e").forEach(name -> dirty.add(key(name), 0));
+
+        assertThat(dirty.takeDue(9, LINGER, any -> DirtyServices.SLICE / 2, 200 * MS))
+                .containsOnlyKeys(key("a"), key("b"));
+        assertThat(dirty.takeDue(9, LINGER, any -> DirtyServices.SLICE / 2, 270 * MS)).hasSize(3);
+    }
+
+    @Test
+    void changesLingerLongOnlyWhileClientsAreBusy() {
+        MirrorSettings settings =
+                new MirrorSettings(ReconcileLimits.DEFAULT, Duration.ZERO, LINGER);
+        for (long ms = 0; ms < 2_000; ms += 50) {
+            dirty.add(key("a"), ms * MS);
+        }
+        assertThat(settings.lingerAt(dirty.perSecond(2_000 * MS))).isEqualTo(LINGER);
+
+        for (long ms = 2_000; ms < 4_000; ms++) {
+            dirty.add(key("a"), ms * MS);
+        }
+        assertThat(settings.lingerAt(dirty.perSecond(4_000 * MS))).hasSeconds(3);
+        assertThat(settings.lingerAt(dirty.perSecond(5_000 * MS))).isEqualTo(LINGER);
     }
 
     private static ServiceKey key(String name) {

@@ -6,11 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.convert.Loss;
+import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
-import dev.catamaran.registry.records.InstanceKey;
-import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
-import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.stack.MemoryStack;
@@ -24,33 +22,10 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class MirrorTest {
-
-    private static final Assignment TO_JRAFT = new Assignment(1, 1, Stack.LEGACY);
-
-    private final MemoryStack legacy = new MemoryStack(Stack.LEGACY);
-    private final MemoryStack jraft = new MemoryStack(Stack.JRAFT);
-    private final Mirror mirror =
-            new Mirror(
-                    Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft),
-                    MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ofHours(1)),
-                    Clockwork.MACHINE);
-
-    @BeforeEach
-    void start() {
-        mirror.start();
-    }
-
-    @AfterEach
-    void stop() {
-        mirror.close();
-    }
+class MirrorTest extends MirrorFixture {
 
     @Test
     void copiesWhatIsThereAndWhatComes() {
@@ -97,106 +72,28 @@ class MirrorTest {
     }
 
     @Test
-    void removesNothingFromATargetWhoseSourceIsNotComplete() {
-        jraft.put(put("only-here", 1, "1"));
-        legacy.reachable(false);
+    void aTargetThatHasLoadedASnapshotIsComparedAtOnce() {
+        legacy.put(put("a", 1, "1"));
         mirror.assign(Optional.of(TO_JRAFT));
-        await().during(Duration.ofMillis(300))
-                .atMost(Duration.ofSeconds(5))
-                .until(() -> jraft.table().serviceCount() == 1);
+        await().until(() -> mirror.status().sourceComplete());
 
-        legacy.reachable(true);
-        await().until(() -> mirror.status().quarantined() == 1);
-        assertThat(jraft.table().serviceCount()).isEqualTo(1);
-        mirror.confirmDeletes();
+        jraft.load(RegistryTable.EMPTY);
+
         awaitEqual();
     }
 
     @Test
-    void removesNothingWhileTheSourceCannotBeReadWhole() {
-        jraft.put(put("unreadable-there", 1, "1"));
-        for (int i = 0; i < 5; i++) {
-            legacy.put(put("svc-" + i, 1, "1"));
-        }
-        legacy.complete(false);
+    void theLagIsToldInRecordsAndInServices() {
         mirror.assign(Optional.of(TO_JRAFT));
-        await().until(() -> jraft.table().serviceCount() == 6);
+        await().until(() -> mirror.status().sourceComplete());
+        jraft.reachable(false);
 
-        assertThat(mirror.status().sourceComplete()).isFalse();
-        Drained drained = mirror.drain(1, StackPosition.NONE, Duration.ofSeconds(1)).join();
-        assertThat(drained.equal()).isFalse();
-        assertThat(drained.problem()).contains("cannot be read");
+        legacy.put(put("a", 1, "1"));
+        legacy.put(put("a", 2, "1"));
 
-        // long before the next full pass is due
-        legacy.complete(true);
-        awaitEqual();
-    }
-
-    @Test
-    void holdsBackAMassDeleteUntilAPersonConfirms() {
-        for (int i = 0; i < 200; i++) {
-            jraft.put(put("svc-" + i, 1, "1"));
-        }
-        legacy.put(put("svc-0", 1, "1"));
-        mirror.assign(Optional.of(TO_JRAFT));
-
-        await().until(() -> mirror.status().quarantined() > 0);
-        assertThat(jraft.table().serviceCount()).isEqualTo(200);
-        Drained drained = mirror.drain(1, StackPosition.NONE, Duration.ofSeconds(2)).join();
-        assertThat(drained.equal()).isFalse();
-        assertThat(drained.problem()).isNotEmpty();
-
-        mirror.confirmDeletes();
-        awaitEqual();
-        await().until(() -> mirror.status().quarantined() == 0);
-    }
-
-    /** All of it goes, but somebody removed it: nothing is missing without a reason. */
-    @Test
-    void whatWasRemovedBeforeAFullPassIsNoMassDelete() {
-        Map<Stack, RegistryStack> both = Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft);
-        try (Mirror always =
-                new Mirror(
-                        both,
-                        MirrorSettings.eager(ReconcileLimits.DEFAULT, Duration.ZERO),
-                        Clockwork.MACHINE)) {
-            for (int i = 0; i < 5; i++) {
-                legacy.put(put("svc-" + i, 1, "1"));
-            }
-            always.start();
-            always.assign(Optional.of(TO_JRAFT));
-            awaitEqual();
-
-            jraft.reachable(false);
-            for (int i = 0; i < 5; i++) {
-                legacy.put(new RegistryCommand.RemoveService(ServiceKey.of("", "", "svc-" + i)));
-            }
-            jraft.reachable(true);
-            awaitEqual();
-        }
-    }
-
-    @Test
-    void aDrainCopiesWhatWasRemovedBeforeItWeighsWhatIsMissing() {
-        AtomicBoolean open = new AtomicBoolean(true);
-        jraft.gate(
-                (command, origin) ->
-                        open.get() ? new WriteResult.Done() : new WriteResult.NotNow("closed"));
-        for (int i = 0; i < 5; i++) {
-            legacy.put(put("svc-" + i, 1, "1"));
-        }
-        mirror.assign(Optional.of(TO_JRAFT));
-        awaitEqual();
-        open.set(false);
-        for (int i = 0; i < 5; i++) {
-            legacy.put(new RegistryCommand.RemoveService(ServiceKey.of("", "", "svc-" + i)));
-        }
-        mirror.assign(Optional.of(new Assignment(2, 1, Stack.LEGACY, true)));
-        open.set(true);
-
-        Drained drained = mirror.drain(2, StackPosition.NONE, Duration.ofSeconds(10)).join();
-        assertThat(drained.equal()).as(drained.problem()).isTrue();
-        assertThat(jraft.table().serviceCount()).isZero();
+        await().until(() -> mirror.status().lagServices() == 1 && mirror.lagRecords() == 3);
+        jraft.reachable(true);
+        await().until(() -> mirror.lagRecords() == 0);
     }
 
     @Test
@@ -334,7 +231,7 @@ class MirrorTest {
         AtomicInteger reads = new AtomicInteger();
         InvocationHandler throwsAtFirst =
                 (proxy, method, arguments) -> {
-                    if (method.getName().equals("complete") && reads.incrementAndGet() <= 4) {
+                    if (method.getName().matches("complete|copy") && reads.incrementAndGet() <= 4) {
                         throw new IllegalStateException("broken");
                     }
                     return method.invoke(legacy, arguments);
@@ -365,19 +262,5 @@ class MirrorTest {
 
         mirror.assign(Optional.empty());
         await().until(() -> !mirror.status().running());
-    }
-
-    private void awaitEqual() {
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> legacy.table().digest().equals(jraft.table().digest()));
-    }
-
-    private static InstanceKey key(String service, int port) {
-        return new InstanceKey(ServiceKey.of("", "", service), "10.0.0.1", port, "");
-    }
-
-    private static RegistryCommand put(String service, int port, String value) {
-        return new RegistryCommand.PutInstance(
-                InstanceRecord.persistent(key(service, port), 1, true, Map.of("v", value)));
     }
 }

@@ -11,6 +11,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.MemoryStack;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class QuarantineTest {
 
     private final MemoryStack source = new MemoryStack(Stack.LEGACY);
     private final MemoryStack target = new MemoryStack(Stack.JRAFT);
-    private final Quarantine quarantine = new Quarantine(ReconcileLimits.DEFAULT);
+    private final Quarantine quarantine = new Quarantine(ReconcileLimits.DEFAULT, 0);
 
     @BeforeEach
     void fill() {
@@ -37,7 +38,48 @@ class QuarantineTest {
         source.put(put(999));
         source.put(remove(0));
 
-        assertThat(tail().commands()).containsExactly(remove(0), put(999));
+        assertThat(tail().orElseThrow().commands()).containsExactly(remove(0), put(999));
+    }
+
+    @Test
+    void anAddressThatIsHeldBackMayMoveToAnotherCluster() {
+        assertThat(held()).isEqualTo(200);
+        RegistryCommand moved =
+                new RegistryCommand.PutInstance(
+                        InstanceRecord.persistent(
+                                new InstanceKey(ORDERS, "10.0.0.1", 7, "east"), 1, true, Map.of()));
+        source.put(moved);
+
+        assertThat(tail().orElseThrow().commands()).containsExactly(remove(7), moved);
+    }
+
+    @Test
+    void whatIsHeldBackStaysSoWhenTheRegistryGrows() {
+        assertThat(held()).isEqualTo(200);
+        for (int port = 1_000; port < 2_000; port++) {
+            source.put(put(port));
+            target.put(put(port));
+        }
+
+        assertThat(held()).isEqualTo(200);
+    }
+
+    @Test
+    void itEndsWhenAllHasComeBack() {
+        assertThat(held()).isEqualTo(200);
+        for (int port = 1; port <= 200; port++) {
+            source.put(put(port));
+        }
+        target.put(put(999));
+
+        assertThat(held()).isZero();
+    }
+
+    @Test
+    void aServiceThatGoesWeighsAsMuchAsItsRecords() {
+        source.put(new RegistryCommand.RemoveService(ORDERS));
+
+        assertThat(tail()).isEmpty();
     }
 
     @Test
@@ -46,13 +88,13 @@ class QuarantineTest {
         assertThat(held()).isEqualTo(1);
         source.put(put(999));
 
-        assertThat(tail().commands()).containsExactly(put(999));
+        assertThat(tail().orElseThrow().commands()).containsExactly(put(999));
     }
 
     @Test
     void aNewMirrorLeavesThemToItsFirstPass() {
-        assertThat(tail().tooMany()).isTrue();
-        assertThat(quarantine.isNear(source, target)).isTrue();
+        assertThat(tail()).isEmpty();
+        assertThat(quarantine.isNear(List.of(ORDERS), source.table(), target.table())).isTrue();
     }
 
     @Test
@@ -65,12 +107,41 @@ class QuarantineTest {
         assertThat(held()).isEqualTo(200);
     }
 
+    @Test
+    void aServiceOfWhichAPartIsHeldBackDoesNotGoWhole() {
+        assertThat(held()).isEqualTo(200);
+        source.put(new RegistryCommand.RemoveService(ORDERS));
+
+        assertThat(tail().orElseThrow().commands()).isEmpty();
+    }
+
+    @Test
+    void instancesThatAreReplacedAreNoLossUnlessASnapshotHasDoneIt() {
+        for (int port = 0; port < 1_100; port++) {
+            source.put(put(port));
+            target.put(put(port));
+        }
+        assertThat(held()).isZero();
+        for (int port = 0; port < 1_100; port++) {
+            source.put(remove(port));
+        }
+        assertThat(tail()).isEmpty();
+
+        for (int port = 2_000; port < 3_100; port++) {
+            source.put(put(port));
+        }
+        assertThat(tail().orElseThrow().commands()).hasSize(2_200);
+
+        source.load(source.table());
+        assertThat(tail()).isEmpty();
+    }
+
     private long held() {
         return quarantine.pass(source.copy(), target.copy()).held();
     }
 
-    private Tail tail() {
-        return quarantine.tail(List.of(ORDERS), source, target);
+    private Optional<Tail> tail() {
+        return quarantine.tail(List.of(ORDERS), source.copy(), target.copy());
     }
 
     private static RegistryCommand remove(int port) {

@@ -148,6 +148,26 @@ class ResyncTest {
     }
 
     @Test
+    void removesNothingThatIsHeldBack() {
+        legacy.load(legacy.table().without(ORDERS));
+        mirror.assign(Optional.of(new Assignment(1, 2, Stack.LEGACY)));
+        await().until(() -> mirror.status().quarantined() > 0);
+
+        assertThat(refusal(resync.run(ALL, false).join())).isEqualTo("quarantine");
+        assertThat(jraft.table().entry(ORDERS)).isPresent();
+    }
+
+    @Test
+    void aServiceThatGoesWeighsAsMuchAsItsRecords() {
+        for (int i = 0; i < ReconcileLimits.DEFAULT.maxDeletes(); i++) {
+            jraft.put(put("lost", i, "1"));
+        }
+        ResyncScope lost = new ResyncScope.Service(ServiceKey.parse("lost"), Optional.empty());
+
+        assertThat(refusal(resync.run(lost, false).join())).isEqualTo("quarantine");
+    }
+
+    @Test
     void sayWhatStoodInTheWay() {
         jraft.gate((command, origin) -> new WriteResult.NotNow("no leader"));
         assertThat(done(resync.run(ALL, false).join()).problem()).contains("no leader");

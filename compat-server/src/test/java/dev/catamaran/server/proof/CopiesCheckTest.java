@@ -127,12 +127,22 @@ class CopiesCheckTest {
     }
 
     @Test
-    void whoDoesNotAnswerOrIsNotWholeIsLeftOut() {
-        member(B).jraft().complete(false);
+    void whoCannotReadARecordIsNamedWithIt() {
+        member(B).legacy().put(new RegistryCommand.RemoveService(ORDERS));
+        member(B).legacy().complete(false);
+
+        look(Lasting.LOOKS);
+
+        assertThat(check.report().copies().counting())
+                .containsOnlyKeys(new Place(B, Stack.LEGACY, ORDERS));
+    }
+
+    @Test
+    void whoDoesNotAnswerIsLeftOut() {
         members.remove(C);
         look(Lasting.LOOKS);
 
-        assertThat(check.report().copies().members()).containsExactly(A);
+        assertThat(check.report().copies().members()).containsExactly(A, B);
         assertThat(check.report().copies().counting()).isEmpty();
     }
 

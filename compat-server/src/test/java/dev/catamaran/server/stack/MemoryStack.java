@@ -27,6 +27,7 @@ public final class MemoryStack implements RegistryStack {
             (command, origin) -> new WriteResult.Done();
     private RegistryTable table = RegistryTable.EMPTY;
     private long position;
+    private long loads;
     private Runnable behind = () -> {};
     private boolean reachable = true;
     private boolean complete = true;
@@ -67,6 +68,22 @@ public final class MemoryStack implements RegistryStack {
             position++;
         }
         listeners.forEach(listener -> listener.accept(command.service()));
+    }
+
+    /** Takes a snapshot in the place of all that it holds. */
+    public void load(RegistryTable snapshot) {
+        List<ServiceKey> changed;
+        synchronized (this) {
+            changed = table.differing(snapshot, Integer.MAX_VALUE);
+            table = snapshot;
+            loads++;
+        }
+        listeners.forEach(changed::forEach);
+    }
+
+    @Override
+    public synchronized Copy copy() {
+        return new Copy(table, complete, loads);
     }
 
     @Override

@@ -52,13 +52,17 @@ class MirrorFiguresIT {
     /** For each stack: on two cores the compilers of three members are at work for so long. */
     private static final Duration WARM_UP = Duration.ofSeconds(100);
 
+    /** New instances before that: the compilers must have seen both loads. */
+    private static final int WARMED_WITH = 2_000;
+
     /** Two clusters take so many turns, so that what else the machine does meets both alike. */
     private static final int TURNS = 6;
 
-    private static final Duration TURN = Duration.ofSeconds(3);
+    /** Twice the longest linger, so that all the mirror does for a load falls into it. */
+    private static final Duration TURN = Duration.ofSeconds(6);
 
-    /** Not counted: one mirror comes to rest, or the other gets busy. */
-    private static final Duration BETWEEN_TURNS = Duration.ofMillis(1_500);
+    /** Not counted: the mirror lingers for so long before it has any work. */
+    private static final Duration BETWEEN_TURNS = Duration.ofSeconds(3);
 
     @Test
     void registrationsInEachPhase() throws Exception {
@@ -130,6 +134,7 @@ class MirrorFiguresIT {
     }
 
     private static void warmUp(ServerCluster cluster, WriteRate rate) throws InterruptedException {
+        newInstances(50).load(seats(cluster), WARMED_WITH);
         rate.measure(seats(cluster), 128, Duration.ZERO, WARM_UP.dividedBy(2));
         rate.measure(seats(cluster), 8, Duration.ZERO, WARM_UP.dividedBy(2));
     }

@@ -12,6 +12,7 @@ import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.v2.InstanceAddress;
 import dev.catamaran.registry.v2.ServerVersion;
 import dev.catamaran.registry.v2.ServerVersion.Feature;
+import dev.catamaran.server.stack.RegistryStack;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,6 +56,8 @@ final class JRaftRegistry {
     /** The table with the overrides laid over it; the same object while there are none. */
     private volatile RegistryTable shown = RegistryTable.EMPTY;
 
+    private long loads;
+
     RegistryTable table() {
         return table;
     }
@@ -62,6 +65,11 @@ final class JRaftRegistry {
     /** What clients are answered. */
     RegistryTable shown() {
         return shown;
+    }
+
+    /** What is shown, with the number of snapshots that went into it. */
+    synchronized RegistryStack.Copy copy() {
+        return new RegistryStack.Copy(shown, true, loads);
     }
 
     InstanceWatches watches() {
@@ -287,6 +295,7 @@ final class JRaftRegistry {
             }
             after = RegistryTable.of(entries.values());
             table = after;
+            loads++;
             showAll();
         }
         tellDifferences(before, after);
@@ -322,6 +331,7 @@ final class JRaftRegistry {
                     });
             after = RegistryTable.of(entries.values());
             table = after;
+            loads++;
             showAll();
         }
         tellDifferences(before, after);

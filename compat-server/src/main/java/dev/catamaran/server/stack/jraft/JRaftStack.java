@@ -114,6 +114,11 @@ final class JRaftStack implements RegistryStack {
     }
 
     @Override
+    public Copy copy() {
+        return registry.copy();
+    }
+
+    @Override
     public void onChange(Consumer<ServiceKey> listener) {
         registry.onChange(listener);
     }

@@ -30,7 +30,7 @@ final class LegacyTable {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyTable.class);
 
     private final List<Consumer<ServiceKey>> listeners = new CopyOnWriteArrayList<>();
-    private volatile Content content = new Content(RegistryTable.EMPTY, Set.of());
+    private volatile Content content = new Content(RegistryTable.EMPTY, Set.of(), 0);
     private volatile Optional<SwitchRecord> switches = Optional.empty();
     private volatile boolean loaded;
 
@@ -38,7 +38,7 @@ final class LegacyTable {
     private final Map<ServiceKey, InstanceListText> lists = new HashMap<>();
 
     /** One value, so that nobody sees a table without the services that are missing in it. */
-    private record Content(RegistryTable table, Set<ServiceKey> unreadable) {}
+    private record Content(RegistryTable table, Set<ServiceKey> unreadable, long loads) {}
 
     RegistryTable table() {
         return content.table();
@@ -46,7 +46,7 @@ final class LegacyTable {
 
     RegistryStack.Copy copy() {
         Content now = content;
-        return new RegistryStack.Copy(now.table(), now.unreadable().isEmpty());
+        return new RegistryStack.Copy(now.table(), now.unreadable().isEmpty(), now.loads());
     }
 
     /** The cluster's switches; empty where none are stored or they cannot be read. */
@@ -86,7 +86,7 @@ final class LegacyTable {
             read(held, service, broken).ifPresent(entries::add);
         }
         Set<ServiceKey> before = new TreeSet<>(table().entries().keySet());
-        content = new Content(RegistryTable.of(entries), Set.copyOf(broken));
+        content = new Content(RegistryTable.of(entries), Set.copyOf(broken), content.loads() + 1);
         before.addAll(services);
         before.forEach(this::tell);
     }
@@ -106,7 +106,7 @@ final class LegacyTable {
                     withNextList(held, service, keys).or(() -> read(held, service, broken));
             next = entry.isPresent() ? next.with(entry.get()) : next.without(service);
         }
-        content = new Content(next, Set.copyOf(broken));
+        content = new Content(next, Set.copyOf(broken), content.loads());
         services.forEach(this::tell);
     }
 
