@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class Leadership {
 
     /** Changes kept for followers that are a little behind; others are sent the whole list. */
-    static final int RING = 1_024;
+    static final int RING = 8_192;
+
+    /** Characters of their values together, at most: each is a whole list. */
+    static final long RING_LENGTH = 32_000_000;
 
     /** Changes that travel together at most. */
     private static final int MAX_TOGETHER = 256;
@@ -90,6 +93,7 @@ final class Leadership {
     /** Real servers, which have no inventory to give. */
     final Set<String> real;
 
+    private long ringLength;
     Stage stage = Stage.STAMPING;
     Position stamp = Position.NONE;
     Position committed = Position.NONE;
@@ -122,6 +126,7 @@ final class Leadership {
         this.whole = new HashSet<>(other.whole);
         this.real = new HashSet<>(other.real);
         this.waitTold = other.waitTold;
+        this.ringLength = other.ringLength;
         this.stage = other.stage;
         this.stamp = other.stamp;
         this.committed = other.committed;
@@ -135,11 +140,23 @@ final class Leadership {
         return new Leadership(this);
     }
 
+    /** Keeps a change, and forgets those that every follower has stored or that have no room. */
     void remember(Change change) {
-        if (ring.size() >= RING) {
-            ring.subList(0, RING / 2).clear();
-        }
+        Position stored =
+                followers.values().stream()
+                        .map(one -> one.acked)
+                        .min(Position::compareTo)
+                        .orElse(change.position());
         ring.add(change);
+        ringLength += length(change);
+        int gone = 0;
+        while (gone < ring.size() - 1
+                && (ring.get(gone).position().compareTo(stored) <= 0
+                        || ring.size() - gone > RING
+                        || ringLength > RING_LENGTH)) {
+            ringLength -= length(ring.get(gone++));
+        }
+        ring.subList(0, gone).clear();
     }
 
     /**
