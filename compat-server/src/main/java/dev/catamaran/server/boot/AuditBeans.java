@@ -41,12 +41,17 @@ class AuditBeans {
 
     @Bean
     QuarantineWatch quarantineWatch(
-            Mirror mirror, LegacyStack legacy, AuditDesk audit, ScheduledExecutorService timer) {
+            Mirror mirror,
+            LegacyStack legacy,
+            AuditDesk audit,
+            AuditTrail trail,
+            ScheduledExecutorService timer) {
         return new QuarantineWatch(
                 () -> mirror.status().weighed(),
                 () -> mirror.lastPass().because(),
                 () -> legacy.state().map(state -> state.heldBack().size()).orElse(0),
                 audit,
+                trail,
                 timer);
     }
 

@@ -19,6 +19,7 @@ import dev.catamaran.server.ops.FinalizeSwitch;
 import dev.catamaran.server.ops.IdentityKind;
 import dev.catamaran.server.ops.Leadership;
 import dev.catamaran.server.ops.Preflight;
+import dev.catamaran.server.ops.QuarantineWatch;
 import dev.catamaran.server.ops.StatusReport;
 import dev.catamaran.server.ops.UpgradeMetrics;
 import dev.catamaran.server.time.Clockwork;
@@ -78,14 +79,15 @@ class TransitionBeans {
     }
 
     @Bean
-    Mirror mirror(Stacks stacks, ServerSettings settings, Clockwork clockwork) {
+    Mirror mirror(Stacks stacks, ServerSettings settings, Clockwork clockwork, AuditTrail audit) {
         return new Mirror(
                 stacks.byId(),
                 new MirrorSettings(
                         ReconcileLimits.DEFAULT,
                         settings.fullPassInterval(),
                         MirrorSettings.LINGER),
-                clockwork);
+                clockwork,
+                () -> QuarantineWatch.isOpen(audit.chain()));
     }
 
     @Bean

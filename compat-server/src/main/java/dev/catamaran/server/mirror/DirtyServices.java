@@ -2,7 +2,6 @@ package dev.catamaran.server.mirror;
 
 import dev.catamaran.registry.records.ServiceKey;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -16,7 +15,8 @@ import java.util.function.ToIntFunction;
 final class DirtyServices {
 
     /**
-     * Records of a slice: some milliseconds of work, which is all that a client may wait behind.
+     * Records in the 1.x lists of a slice: some milliseconds of work, which is all that a client
+     * may wait behind.
      */
     static final int SLICE = 500;
 
@@ -48,26 +48,30 @@ final class DirtyServices {
     }
 
     /**
-     * Takes a slice once the oldest has lingered for so long; a whole batch if that is full,
-     * hurried, or a third overdue because slices do not keep up; otherwise none.
+     * Takes a whole batch if that is full or hurried. Else, once the oldest has lingered for so
+     * long, a slice, and besides all that are a third overdue because slices do not keep up.
      *
-     * @param records how large a service is
+     * @param work what a service takes of a {@link #SLICE}
      */
     synchronized Map<ServiceKey, Long> takeDue(
-            int batch, Duration linger, ToIntFunction<ServiceKey> records, long nowNanos) {
-        if (hurried || size() >= batch || oldestMs(nowNanos) >= linger.toMillis() * 4 / 3) {
+            int batch, Duration linger, ToIntFunction<ServiceKey> work, long nowNanos) {
+        if (hurried || size() >= batch) {
             hurried = false;
             return take(batch);
         }
         if (oldestMs(nowNanos) < linger.toMillis()) {
             return Map.of();
         }
-        int services = 0;
-        Iterator<ServiceKey> oldestFirst = sinceNanos.keySet().iterator();
-        for (int room = SLICE; room > 0 && oldestFirst.hasNext(); services++) {
-            room -= records.applyAsInt(oldestFirst.next());
+        Map<ServiceKey, Long> taken = new LinkedHashMap<>();
+        int room = SLICE;
+        for (Map.Entry<ServiceKey, Long> one : sinceNanos.entrySet()) {
+            if (room > 0 || nowNanos - one.getValue() >= linger.toNanos() * 4 / 3) {
+                taken.put(one.getKey(), one.getValue());
+                room -= work.applyAsInt(one.getKey());
+            }
         }
-        return take(services);
+        sinceNanos.keySet().removeAll(taken.keySet());
+        return taken;
     }
 
     /** Takes up to {@code most} services, oldest first. */

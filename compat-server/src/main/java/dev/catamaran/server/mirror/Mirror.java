@@ -10,11 +10,13 @@ import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.time.Failpoint;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,7 @@ public final class Mirror implements AutoCloseable {
     private final Map<Stack, RegistryStack> stacks;
     private final MirrorSettings settings;
     private final Clockwork clockwork;
+    private final BooleanSupplier quarantineOpen;
     private final Waits waits;
     private final ScheduledExecutorService thread;
     private final DirtyServices dirty = new DirtyServices();
@@ -54,14 +57,31 @@ public final class Mirror implements AutoCloseable {
      * A mirror; call {@link #start()} before the first assignment.
      *
      * @param stacks both stacks by id
+     * @param quarantineOpen whether the cluster has on record that a mirror holds deletions back
      */
-    public Mirror(Map<Stack, RegistryStack> stacks, MirrorSettings settings, Clockwork clockwork) {
+    public Mirror(
+            Map<Stack, RegistryStack> stacks,
+            MirrorSettings settings,
+            Clockwork clockwork,
+            BooleanSupplier quarantineOpen) {
+        this.quarantineOpen = quarantineOpen;
         this.stacks = Map.copyOf(stacks);
         this.settings = settings;
         this.clockwork = requireNonNull(clockwork, "clockwork is null");
         this.waits = new Waits(clockwork);
         this.thread = clockwork.thread("mirror");
-        this.turns = new Turns(this.stacks, settings, clockwork, dirty, 0);
+        this.turns =
+                new Turns(
+                        this.stacks,
+                        settings,
+                        clockwork,
+                        dirty,
+                        new Quarantine(settings.limits(), 0, false));
+    }
+
+    /** The same where no quarantine is put on record. */
+    public Mirror(Map<Stack, RegistryStack> stacks, MirrorSettings settings, Clockwork clockwork) {
+        this(stacks, settings, clockwork, () -> false);
     }
 
     /** Listens to both stacks and starts to take turns. */
@@ -113,9 +133,12 @@ public final class Mirror implements AutoCloseable {
                 .thenRunAsync(this::turnSafely, thread);
     }
 
-    /** Whether a command would remove what is held back; for the thread that copies. */
-    boolean holdsBack(RegistryCommand command) {
-        return turns.quarantine.holds(command);
+    /**
+     * Whether commands would remove what is held back, or may be soon; for the thread that copies.
+     */
+    boolean holdsBack(List<RegistryCommand> commands, RegistryStack source) {
+        boolean reloaded = turns.quarantine.isReloaded(source.copy());
+        return commands.stream().anyMatch(reloaded ? Tail::deletes : turns.quarantine::holds);
     }
 
     /** Lets the mass delete that is held back pass, once, unless it is more than was shown. */
@@ -193,7 +216,9 @@ public final class Mirror implements AutoCloseable {
                                 .equals(turns.progress.assignment.map(Assignment::term));
         if (!sameWork) {
             long loads = from.map(id -> stack(id).copy().loads()).orElse(0L);
-            turns = new Turns(stacks, settings, clockwork, dirty, loads);
+            Quarantine quarantine =
+                    new Quarantine(settings.limits(), loads, quarantineOpen.getAsBoolean());
+            turns = new Turns(stacks, settings, clockwork, dirty, quarantine);
             dirty.clear();
             lastPass = PassReport.NONE;
         }

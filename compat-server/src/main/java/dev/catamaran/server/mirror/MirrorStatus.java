@@ -26,7 +26,7 @@ import java.util.OptionalLong;
  * @param fullPassAtMs wall clock (epoch milliseconds) at which the last full pass ended
  * @param copied commands copied under this epoch
  * @param failed commands that did not succeed and were tried again
- * @param quarantined commands held back as a mass delete until a person confirms
+ * @param quarantined records held back as a mass delete until a person confirms
  * @param sourceComplete whether the source was read whole, behind a barrier, under this assignment
  * @param findings records that cannot be carried whole, blocking ones first
  */

@@ -15,8 +15,7 @@ import java.util.Optional;
  * What the last full pass came to.
  *
  * @param took from its first part to its last; empty before one has ended
- * @param heldBack commands held back, by the kind of their record; of very many only a part is
- *     looked at
+ * @param heldBack records held back, by their kind
  * @param because why something is held back; empty when nothing is
  * @param reached how far everything is copied; empty if something was left out
  */

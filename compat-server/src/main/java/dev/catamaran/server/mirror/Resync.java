@@ -101,7 +101,7 @@ public final class Resync {
             ResyncPlan plan = work.plan(key);
             work.differing += plan.missing().size();
             removals += Tail.removed(plan.missing(), work.target().table());
-            heldBack |= plan.missing().stream().anyMatch(mirror::holdsBack);
+            heldBack |= mirror.holdsBack(plan.missing(), work.source());
             if (dryRun) {
                 work.count(plan.commands());
             }
@@ -139,7 +139,7 @@ public final class Resync {
         for (ServiceKey key : work.services.subList(from, end)) {
             commands.addAll(work.plan(key).commands());
         }
-        if (commands.stream().anyMatch(mirror::holdsBack)) {
+        if (mirror.holdsBack(commands, work.source())) {
             answer.complete(work.done(HELD_BACK));
             return;
         }

@@ -8,8 +8,10 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.RegistryStack.Copy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -43,13 +45,29 @@ record Tail(List<RegistryCommand> commands, long removed, long unreplaced, boole
             List<RegistryCommand> all = Reconcile.service(wanted, present);
             List<RegistryCommand> going =
                     new ArrayList<>(from.complete() ? all : Reconcile.withoutRemovals(all));
-            going.removeIf(command -> heldBack.test(command) && !moves(command, wanted, present));
+            going.removeIf(heldBack);
             commands.addAll(going);
             long gone = removed(going, to.table());
             removed += gone;
             unreplaced += Math.min(gone, Math.max(0, records(present) - records(wanted)));
         }
         return new Tail(commands, removed, unreplaced, from.complete() && to.complete());
+    }
+
+    /**
+     * One removal for each record of a service that only the target has, and that has not moved.
+     */
+    static Set<RegistryCommand> missing(ServiceKey key, Copy from, Copy to) {
+        Optional<ServiceEntry> wanted = from.table().entry(key);
+        Optional<ServiceEntry> present = to.table().entry(key);
+        Set<RegistryCommand> all = new HashSet<>(Reconcile.service(wanted, present));
+        if (wanted.isEmpty()) {
+            all.addAll(
+                    Reconcile.service(
+                            present.map(lost -> ServiceEntry.of(lost.service())), present));
+        }
+        all.removeIf(command -> !deletes(command) || moves(command, wanted, present));
+        return all;
     }
 
     /** Whether it removes an address that comes into another cluster: it must not stand in both. */

@@ -31,6 +31,9 @@ final class Turns {
     /** Services looked at in one turn; bounds the time until a drain is served. */
     private static final int BATCH = 256;
 
+    /** A record that is an entry of its own in a log weighs as much as so many in a list. */
+    private static final int ENTRY_WORK = 4;
+
     private final Map<Stack, RegistryStack> stacks;
     private final MirrorSettings settings;
     private final Clockwork clockwork;
@@ -40,20 +43,20 @@ final class Turns {
     final Progress progress;
     final Quarantine quarantine;
 
-    /** The turns of one source and term; {@code loads} is {@link Copy#loads} of that source now. */
+    /** The turns of one source and term. */
     Turns(
             Map<Stack, RegistryStack> stacks,
             MirrorSettings settings,
             Clockwork clockwork,
             DirtyServices dirty,
-            long loads) {
+            Quarantine quarantine) {
         this.stacks = stacks;
         this.settings = settings;
         this.clockwork = clockwork;
         this.waits = new Waits(clockwork);
         this.dirty = dirty;
         this.progress = Progress.none(clockwork.nanoTime());
-        this.quarantine = new Quarantine(settings.limits(), loads);
+        this.quarantine = quarantine;
     }
 
     /** Does what is due, if anything is. */
@@ -71,7 +74,7 @@ final class Turns {
     }
 
     private void tail(Assignment now) throws InterruptedException {
-        Map<ServiceKey, Long> taken = due(stack(now.from()).table(), stack(now.to()).table());
+        Map<ServiceKey, Long> taken = due(now);
         if (taken.isEmpty()) {
             return;
         }
@@ -99,13 +102,19 @@ final class Turns {
         settle(copier, taken);
     }
 
-    private Map<ServiceKey, Long> due(RegistryTable source, RegistryTable target) {
-        if (dirty.size() < BATCH && quarantine.isNear(dirty.keys(), source, target)) {
+    private Map<ServiceKey, Long> due(Assignment now) {
+        RegistryTable source = stack(now.from()).table();
+        RegistryTable target = stack(now.to()).table();
+        long nowNanos = clockwork.nanoTime();
+        double perSecond = dirty.perSecond(nowNanos);
+        double changes = perSecond * dirty.oldestMs(nowNanos) / 1_000;
+        if (dirty.size() < BATCH && quarantine.isNear(dirty.keys(), changes, source, target)) {
             dirty.hurry();
         }
-        long nowNanos = clockwork.nanoTime();
-        Duration linger = settings.lingerAt(dirty.perSecond(nowNanos));
-        return dirty.takeDue(BATCH, linger, key -> Tail.records(source.entry(key)), nowNanos);
+        Duration linger = settings.lingerAt(perSecond);
+        int each = now.to() == Stack.JRAFT ? ENTRY_WORK : 1;
+        return dirty.takeDue(
+                BATCH, linger, key -> each * Tail.records(source.entry(key)), nowNanos);
     }
 
     /**

@@ -108,6 +108,8 @@ class OperatedMemberTest {
     @Test
     @Order(3)
     void aDryRunTellsThePlanTheLossesAndThePause() throws Exception {
+        String empty = "/nacos/v1/ns/service?serviceName=unused&protectThreshold=0.5";
+        assertThat(member.send("POST", empty, "")).isEqualTo("200 ok");
         String dry = "{\"to\":\"JRAFT\",\"dryRun\":true}";
         await().until(() -> member.send("POST", PHASE, dry).contains("WOULD_MOVE"));
 
@@ -118,7 +120,10 @@ class OperatedMemberTest {
                 .contains("the JRaft stack takes the writes");
         assertThat(plan.path("pause").path("expectedMs").asLong(-1)).isBetween(0L, 5_000L);
         assertThat(plan.path("pause").path("atMostMs").asLong()).isEqualTo(5_000);
-        assertThat(plan.path("losses").isArray()).isTrue();
+        assertThat(plan.path("lossesCount").asInt()).isEqualTo(plan.path("losses").size());
+        assertThat(plan.path("losses").toString())
+                .contains("empty-service", "DEFAULT_GROUP@@unused");
+        assertThat(member.send("DELETE", empty, "")).isEqualTo("200 ok");
         assertThat(member.get(STATUS).path("phase").asString()).isEqualTo("MIRRORING");
     }
 

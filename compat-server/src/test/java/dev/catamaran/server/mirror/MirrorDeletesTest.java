@@ -32,7 +32,7 @@ class MirrorDeletesTest extends MirrorFixture {
                 .until(() -> jraft.table().serviceCount() == 1);
 
         legacy.reachable(true);
-        await().until(() -> mirror.status().quarantined() == 1);
+        await().until(() -> mirror.status().quarantined() == 2);
         assertThat(jraft.table().serviceCount()).isEqualTo(1);
         mirror.confirmDeletes(mirror.status().quarantined());
         awaitEqual();
@@ -131,7 +131,7 @@ class MirrorDeletesTest extends MirrorFixture {
 
         legacy.load(RegistryTable.EMPTY);
 
-        await().until(() -> mirror.status().quarantined() == 1);
+        await().until(() -> mirror.status().quarantined() == 2);
         assertThat(jraft.table().instanceCount()).isEqualTo(1);
     }
 

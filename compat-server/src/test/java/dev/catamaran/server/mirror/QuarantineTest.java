@@ -22,7 +22,7 @@ class QuarantineTest {
 
     private final MemoryStack source = new MemoryStack(Stack.LEGACY);
     private final MemoryStack target = new MemoryStack(Stack.JRAFT);
-    private final Quarantine quarantine = new Quarantine(ReconcileLimits.DEFAULT, 0);
+    private Quarantine quarantine = new Quarantine(ReconcileLimits.DEFAULT, 0, false);
 
     @BeforeEach
     void fill() {
@@ -85,7 +85,7 @@ class QuarantineTest {
     @Test
     void aLostServiceThatIsMadeAgainTakesNothingWithIt() {
         source.put(new RegistryCommand.RemoveService(ORDERS));
-        assertThat(held()).isEqualTo(1);
+        assertThat(held()).isEqualTo(202);
         source.put(put(999));
 
         assertThat(tail().orElseThrow().commands()).containsExactly(put(999));
@@ -94,7 +94,7 @@ class QuarantineTest {
     @Test
     void aNewMirrorLeavesThemToItsFirstPass() {
         assertThat(tail()).isEmpty();
-        assertThat(quarantine.isNear(List.of(ORDERS), source.table(), target.table())).isTrue();
+        assertThat(quarantine.isNear(List.of(ORDERS), 0, source.table(), target.table())).isTrue();
     }
 
     @Test
@@ -134,6 +134,49 @@ class QuarantineTest {
 
         source.load(source.table());
         assertThat(tail()).isEmpty();
+    }
+
+    @Test
+    void theNextMirrorHoldsBackHoweverFewAreLeft() {
+        for (int port = 1; port < 200; port++) {
+            source.put(put(port));
+        }
+        quarantine = new Quarantine(ReconcileLimits.DEFAULT, 0, true);
+
+        assertThat(tail()).isEmpty();
+        assertThat(held()).isEqualTo(1);
+        assertThat(held()).isEqualTo(1);
+    }
+
+    @Test
+    void whatHasComeBackMayBeRemovedBeforeTheNextPass() {
+        source.put(new RegistryCommand.RemoveService(ORDERS));
+        assertThat(held()).isEqualTo(202);
+        source.put(put(7));
+        assertThat(tail().orElseThrow().commands()).isEmpty();
+
+        source.put(remove(7));
+
+        assertThat(tail().orElseThrow().commands()).containsExactly(remove(7));
+    }
+
+    @Test
+    void aConfirmationIsNotForWhatALaterSnapshotLacks() {
+        quarantine.confirm(held());
+        source.load(source.table());
+
+        assertThat(held()).isEqualTo(200);
+    }
+
+    @Test
+    void removalsDoNotLingerLongWhereInstancesAreReplaced() {
+        for (int port = 2; port <= 201; port++) {
+            source.put(put(port));
+        }
+        assertThat(tail().orElseThrow().commands()).containsExactly(remove(1), put(201));
+
+        assertThat(quarantine.isNear(List.of(ORDERS), 2, source.table(), target.table())).isFalse();
+        assertThat(quarantine.isNear(List.of(ORDERS), 20, source.table(), target.table())).isTrue();
     }
 
     private long held() {

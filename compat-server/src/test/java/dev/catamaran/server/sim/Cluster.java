@@ -1,6 +1,8 @@
 package dev.catamaran.server.sim;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.reconcile.ReconcileLimits;
+import dev.catamaran.server.mirror.MirrorSettings;
 import dev.catamaran.server.time.Failpoint;
 import dev.catamaran.server.transition.TransitionState;
 import dev.catamaran.server.transition.TransitionView;
@@ -22,7 +24,7 @@ final class Cluster {
     private final World world;
     private final Network network;
     private final Planted planted;
-    private final Duration fullPassInterval;
+    private final MirrorSettings mirror;
     private final SimRaft<TransitionState> transition;
     private final Map<Stack, SimRegistry> registries = new EnumMap<>(Stack.class);
     private final Map<String, Home> homes = new TreeMap<>();
@@ -34,7 +36,11 @@ final class Cluster {
         this.deaths = deaths;
         this.planted = planted;
         this.network = new Network(world, MEMBERS);
-        this.fullPassInterval = Duration.ofSeconds(world.chance(50) ? 2 : 3_600);
+        this.mirror =
+                new MirrorSettings(
+                        new ReconcileLimits(1_000, 1.0),
+                        Duration.ofSeconds(world.chance(50) ? 2 : 3_600),
+                        world.chance(25) ? MirrorSettings.LINGER : Duration.ZERO);
         this.transition = new SimRaft<>("transition", network);
         for (Stack stack : Stack.values()) {
             registries.put(stack, new SimRegistry(stack, network));
@@ -120,8 +126,8 @@ final class Cluster {
         return planted;
     }
 
-    Duration fullPassInterval() {
-        return fullPassInterval;
+    MirrorSettings mirror() {
+        return mirror;
     }
 
     SimRaft<TransitionState> transition() {

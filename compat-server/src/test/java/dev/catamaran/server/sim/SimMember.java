@@ -3,7 +3,6 @@ package dev.catamaran.server.sim;
 import dev.catamaran.judgement.JudgeSettings;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.reconcile.Reconcile;
-import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.GrpcReports;
 import dev.catamaran.server.member.LegacyNeighbour;
@@ -12,7 +11,6 @@ import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.mirror.Mirror;
-import dev.catamaran.server.mirror.MirrorSettings;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.transition.EvidenceSource;
@@ -74,12 +72,7 @@ final class SimMember {
         Map<Stack, RegistryStack> both = Map.copyOf(stacks);
         this.reads = new ReadView(planted.stacksOfReaders(both), keeper, timer);
         this.writes = new WriteService(both, keeper, timer, HOLD, process);
-        this.mirror =
-                new Mirror(
-                        planted.stacksOfMirror(both, keeper),
-                        MirrorSettings.eager(
-                                new ReconcileLimits(1_000, 1.0), cluster.fullPassInterval()),
-                        process);
+        this.mirror = new Mirror(planted.stacksOfMirror(both, keeper), cluster.mirror(), process);
         this.seals = new SealService(both, keeper, process);
         Membership members = Membership.ofPlanned(process.member(), network.names());
         this.roster = new MemberRoster(() -> members, this::facts, REPORTS, process::nanoTime);
