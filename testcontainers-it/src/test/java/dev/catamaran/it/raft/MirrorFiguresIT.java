@@ -68,7 +68,15 @@ class MirrorFiguresIT {
     void registrationsInEachPhase() throws Exception {
         try (ServerCluster single = started(OurCluster.lasting());
                 ServerCluster both = started(OurCluster.lasting())) {
-            climb(both.addresses(), Phase.MIRRORING);
+            // both alike on both stacks: what a mirror copies is too little to warm its target up
+            for (ServerCluster cluster : List.of(single, both)) {
+                climb(cluster.addresses(), Phase.MIRRORING);
+                for (Phase phase : THERE_AND_BACK) {
+                    climb(cluster.addresses(), phase);
+                    warmUp(cluster, changes());
+                }
+            }
+            climb(single.addresses(), Phase.LEGACY);
             compare("MIRRORING against LEGACY", single, both);
             for (Phase phase : List.of(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
                 climb(single.addresses(), phase);
@@ -82,7 +90,7 @@ class MirrorFiguresIT {
             throws InterruptedException {
         Map<ServerCluster, WriteRate> changes = Map.of(single, changes(), both, changes());
         for (ServerCluster cluster : List.of(single, both)) {
-            warmUp(cluster, changes.get(cluster));
+            changes.get(cluster).measure(seats(cluster), 16, Duration.ZERO, WARM_UP.dividedBy(5));
         }
         inTurns(phases + ", changes", single, both, 16, changes::get);
         inTurns(phases + ", changes", single, both, 1, changes::get);
