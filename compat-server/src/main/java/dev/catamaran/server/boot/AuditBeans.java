@@ -47,7 +47,7 @@ class AuditBeans {
             AuditTrail trail,
             ScheduledExecutorService timer) {
         return new QuarantineWatch(
-                () -> mirror.status().weighed(),
+                mirror::heldBack,
                 () -> mirror.lastPass().because(),
                 () -> legacy.state().map(state -> state.heldBack().size()).orElse(0),
                 audit,

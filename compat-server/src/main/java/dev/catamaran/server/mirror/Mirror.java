@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ public final class Mirror implements AutoCloseable {
     private volatile Optional<Assignment> assignment = Optional.empty();
     private volatile MirrorStatus status = MirrorStatus.IDLE;
     private volatile PassReport lastPass = PassReport.NONE;
+    private volatile OptionalInt heldBack = OptionalInt.empty();
 
     /** Touched by the thread only. */
     private Turns turns;
@@ -107,6 +109,11 @@ public final class Mirror implements AutoCloseable {
                 ? 0
                 : Math.max(
                         1, Balance.apart(stack(Stack.LEGACY).table(), stack(Stack.JRAFT).table()));
+    }
+
+    /** Records in quarantine, also before the pass that found them has ended; empty if unknown. */
+    public OptionalInt heldBack() {
+        return heldBack;
     }
 
     /** The last full pass that ended under the assignment of now. */
@@ -221,6 +228,7 @@ public final class Mirror implements AutoCloseable {
             turns = new Turns(stacks, settings, clockwork, dirty, quarantine);
             dirty.clear();
             lastPass = PassReport.NONE;
+            heldBack = OptionalInt.empty();
         }
         turns.progress.assignment = now;
         turns.progress.moved = true;
@@ -250,6 +258,7 @@ public final class Mirror implements AutoCloseable {
 
     private void publish(Assignment now) {
         lastPass = turns.progress.lastPass;
+        heldBack = turns.quarantine.size();
         long nowNanos = clockwork.nanoTime();
         Balance.Look look =
                 balance.look(

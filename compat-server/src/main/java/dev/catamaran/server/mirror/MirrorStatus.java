@@ -6,7 +6,6 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.convert.Loss;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -71,10 +70,5 @@ public record MirrorStatus(
         requireNonNull(jraftDigest, "jraftDigest is null");
         requireNonNull(fullPassAtMs, "fullPassAtMs is null");
         findings = List.copyOf(findings);
-    }
-
-    /** {@link #quarantined} once a full pass has ended here; before, nobody knows. */
-    public OptionalInt weighed() {
-        return fullPassAtMs.isPresent() ? OptionalInt.of(quarantined) : OptionalInt.empty();
     }
 }

@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Plans what one assignment of the mirror copies, without the deletes that wait for a person. A
@@ -33,12 +33,13 @@ final class Quarantine {
     private final ReconcileLimits limits;
 
     /** One removal for each record that is held back. */
-    private Map<ServiceKey, Set<RegistryCommand>> held = new HashMap<>();
+    private final Map<ServiceKey, Set<RegistryCommand>> held = new HashMap<>();
 
     private String because =
             "an earlier mirror has held deletions back, and nobody has confirmed them";
     private boolean inherited;
     private boolean weighed;
+    private boolean healed;
     private long loads;
     private long confirmed;
 
@@ -65,12 +66,21 @@ final class Quarantine {
         confirmed = records;
     }
 
-    boolean isConfirmed() {
-        return confirmed > 0;
+    /** Whether it is confirmed, or all has come back: a full pass ends it. */
+    boolean wantsPass() {
+        return confirmed > 0 || healed;
+    }
+
+    /** How many records are held back as a mass delete; empty while that is not known. */
+    OptionalInt size() {
+        return weighed && !inherited
+                ? OptionalInt.of(held.values().stream().mapToInt(Set::size).sum())
+                : OptionalInt.empty();
     }
 
     /** A full pass has ended; a confirmation was for that one. */
     void passed() {
+        healed = false;
         confirmed = 0;
     }
 
@@ -133,16 +143,18 @@ final class Quarantine {
         }
         if (source.complete()) {
             weighed = true;
-            inherited = false;
             loads = source.loads();
-            held =
-                    plan.quarantined().stream()
-                            .collect(
-                                    Collectors.groupingBy(
-                                            RegistryCommand::service,
-                                            HashMap::new,
-                                            Collectors.toCollection(HashSet::new)));
-            because = plan.because();
+            if (target.complete()) {
+                // else a record that is held back may be among those that cannot be read
+                inherited = false;
+                held.clear();
+            }
+            plan.quarantined()
+                    .forEach(
+                            one ->
+                                    held.computeIfAbsent(one.service(), any -> new HashSet<>())
+                                            .add(one));
+            because = plan.held() > 0 ? plan.because() : because;
         }
         return plan;
     }
@@ -172,6 +184,7 @@ final class Quarantine {
             if (those != null && target.complete()) {
                 those.retainAll(Tail.missing(key, source, target));
                 held.remove(key, Set.of());
+                healed = held.isEmpty();
             }
         }
     }

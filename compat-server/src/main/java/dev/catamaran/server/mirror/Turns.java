@@ -65,7 +65,7 @@ final class Turns {
         if (now.fenced() || nowNanos - progress.pauseUntilNanos < 0) {
             return;
         }
-        if (quarantine.isConfirmed()
+        if (quarantine.wantsPass()
                 || progress.wantsPass(nowNanos, settings, copy(now.from()), copy(now.to()))) {
             fullPass(now);
         } else {

@@ -56,6 +56,11 @@ public final class DeleteConfirmation {
         if (held == 0) {
             return refused("nothing is held back", "look at /catamaran/v1/status");
         }
+        if (!mirror.status().sourceComplete()) {
+            return refused(
+                    "the primary has not been read whole, and nothing is deleted until it has",
+                    "look at /catamaran/v1/status for records that cannot be read");
+        }
         if (!confirmed(new String(body, StandardCharsets.UTF_8))) {
             return refused(
                     held + " deletions are held back",

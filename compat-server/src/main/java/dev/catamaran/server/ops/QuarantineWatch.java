@@ -23,6 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class QuarantineWatch {
 
     private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /** After so many a note is on record or lost; the next mirror goes by the record. */
+    private static final int LOOKS_TRUSTED = 60;
+
     private static final String MIRROR = "the mirror";
     private static final String BEGUN = " holds deletions back";
 
@@ -37,6 +41,7 @@ public final class QuarantineWatch {
     private Optional<Boolean> mirrorHeld = Optional.empty();
 
     private boolean legacyHeld;
+    private int looksSinceTold;
 
     /**
      * A watch; call {@link #start()}.
@@ -91,7 +96,7 @@ public final class QuarantineWatch {
 
     void look() {
         OptionalInt held = mirror.get();
-        if (held.isPresent()) {
+        if (held.isPresent() && ++looksSinceTold % LOOKS_TRUSTED != 0) {
             boolean before = mirrorHeld.orElseGet(() -> isOpen(trail.chain()));
             mirrorHeld = Optional.of(look(before, held.getAsInt(), MIRROR, because.get()));
         } else {
@@ -109,6 +114,7 @@ public final class QuarantineWatch {
     private boolean look(boolean before, int held, String who, String why) {
         boolean now = held > 0;
         if (now != before) {
+            looksSinceTold = 0;
             audit.tell(
                     AuditNote.Kind.QUARANTINE,
                     Optional.empty(),

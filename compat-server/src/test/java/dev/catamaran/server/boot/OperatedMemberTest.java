@@ -189,7 +189,7 @@ class OperatedMemberTest {
                 .contains("catamaran_phase{phase=\"JRAFT\"} 1.0\n")
                 .contains("catamaran_phase{phase=\"MIRRORING\"} 0.0\n")
                 .containsPattern("fence_seconds_count\\{outcome=\"through\"} 1\n")
-                .containsPattern("write_seconds_count\\{outcome=\"done\",stack=\"legacy\"} 3\n")
+                .containsPattern("write_seconds_count\\{outcome=\"done\",stack=\"legacy\"} 5\n")
                 .containsPattern("mirror_copied_total\\{record=\"instance\"} [1-9]");
     }
 

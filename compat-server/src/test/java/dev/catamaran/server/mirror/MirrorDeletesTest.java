@@ -133,6 +133,10 @@ class MirrorDeletesTest extends MirrorFixture {
 
         await().until(() -> mirror.status().quarantined() == 2);
         assertThat(jraft.table().instanceCount()).isEqualTo(1);
+
+        // long before the next full pass is due
+        legacy.put(put("a", 1, "1"));
+        await().until(() -> mirror.status().quarantined() == 0);
     }
 
     @Test

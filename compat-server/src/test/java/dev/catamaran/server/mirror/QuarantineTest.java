@@ -3,12 +3,14 @@ package dev.catamaran.server.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.MemoryStack;
+import dev.catamaran.server.stack.RegistryStack.Copy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,6 +179,24 @@ class QuarantineTest {
 
         assertThat(quarantine.isNear(List.of(ORDERS), 2, source.table(), target.table())).isFalse();
         assertThat(quarantine.isNear(List.of(ORDERS), 20, source.table(), target.table())).isTrue();
+    }
+
+    @Test
+    void aTargetThatCannotBeReadForAWhileEndsNothing() {
+        assertThat(held()).isEqualTo(200);
+
+        quarantine.pass(source.copy(), new Copy(RegistryTable.EMPTY, false, 0));
+
+        assertThat(quarantine.size()).hasValue(200);
+        assertThat(tail().orElseThrow().commands()).isEmpty();
+    }
+
+    @Test
+    void aSourceThatCannotBeReadOpensNone() {
+        source.complete(false);
+
+        assertThat(held()).isEqualTo(200);
+        assertThat(quarantine.size()).isEmpty();
     }
 
     private long held() {

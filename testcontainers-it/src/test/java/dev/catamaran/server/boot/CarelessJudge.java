@@ -43,7 +43,7 @@ final class CarelessJudge implements Decider {
     private static MirrorEvidence blurred(MirrorEvidence seen) {
         return new MirrorEvidence(
                 seen.epoch(),
-                seen.lagRecords(),
+                seen.lagServices(),
                 seen.lagMs(),
                 seen.lastFullPassAgeMs(),
                 seen.sourceComplete(),
