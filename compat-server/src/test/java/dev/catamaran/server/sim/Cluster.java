@@ -36,11 +36,13 @@ final class Cluster {
         this.deaths = deaths;
         this.planted = planted;
         this.network = new Network(world, MEMBERS);
+        // planted rules have few seeds to be found in, which are for the eager mirror
+        boolean lingers = planted == Planted.NOTHING && world.chance(25);
         this.mirror =
                 new MirrorSettings(
                         new ReconcileLimits(1_000, 1.0),
                         Duration.ofSeconds(world.chance(50) ? 2 : 3_600),
-                        world.chance(25) ? MirrorSettings.LINGER : Duration.ZERO);
+                        lingers ? MirrorSettings.LINGER : Duration.ZERO);
         this.transition = new SimRaft<>("transition", network);
         for (Stack stack : Stack.values()) {
             registries.put(stack, new SimRegistry(stack, network));
