@@ -163,7 +163,11 @@ class ProcessRunsIT {
             died = false;
         }
         for (MemberProcess member : fleet.members()) {
-            Files.deleteIfExists(DeadlyClockwork.order(member.home()));
+            if (!Files.deleteIfExists(DeadlyClockwork.order(member.home()))) {
+                // it has taken its order; while it is still going down nobody would start it again
+                await(member.address() + " dead").atMost(SOON).until(() -> !member.isAlive());
+                died = true;
+            }
         }
         return died;
     }
