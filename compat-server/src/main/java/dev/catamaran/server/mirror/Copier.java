@@ -11,7 +11,9 @@ import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.time.Failpoint;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Copier {
 
-    /** Commands of one service that are under way at once. */
+    /** Commands of one service that are under way at once, and those that fill a load. */
     private static final int TOGETHER = 256;
 
     private final RegistryStack target;
@@ -67,17 +69,31 @@ final class Copier {
      * {@link #failed()}, those that were not begun in {@link #left()}.
      */
     void copy(List<RegistryCommand> commands) throws InterruptedException {
+        Deque<List<RegistryCommand>> open = new ArrayDeque<>(byService(commands).values());
         List<CompletableFuture<Void>> begun = new ArrayList<>();
-        for (Map.Entry<ServiceKey, List<RegistryCommand>> entry : byService(commands).entrySet()) {
-            if (!late && waits.nowNanos() - lastBeginNanos < 0 && await(pace.room())) {
-                pace.begin(entry.getValue().size());
-                begun.add(inOrder(entry.getKey(), entry.getValue()));
-            } else {
-                left.add(entry.getKey());
-                problem.compareAndSet("", "there was no time for all");
-            }
+        while (!open.isEmpty()
+                && !late
+                && waits.nowNanos() - lastBeginNanos < 0
+                && await(pace.room())) {
+            target.together(() -> beginLoad(open, begun));
+            waits.reach(Failpoint.COPY_SENT);
+        }
+        for (List<RegistryCommand> service : open) {
+            left.add(service.get(0).service());
+            problem.compareAndSet("", "there was no time for all");
         }
         await(CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new)));
+    }
+
+    /** Begins the next service, and as many more as the load and the pace have room for. */
+    private void beginLoad(Deque<List<RegistryCommand>> open, List<CompletableFuture<Void>> begun) {
+        int load = 0;
+        do {
+            List<RegistryCommand> service = open.remove();
+            load += service.size();
+            pace.begin(service.size());
+            begun.add(inOrder(service.get(0).service(), service));
+        } while (!open.isEmpty() && load < TOGETHER && pace.hasRoom());
     }
 
     private Map<ServiceKey, List<RegistryCommand>> byService(List<RegistryCommand> commands) {
@@ -182,11 +198,8 @@ final class Copier {
     private CompletableFuture<WriteResult> submit(RegistryCommand command) {
         waits.reach(Failpoint.COPY_SENDING);
         long sentNanos = waits.nowNanos();
-        CompletableFuture<WriteResult> answer =
-                target.submit(command, origin)
-                        .whenComplete((end, failure) -> pace.end(waits.nowNanos() - sentNanos));
-        waits.reach(Failpoint.COPY_SENT);
-        return answer;
+        return target.submit(command, origin)
+                .whenComplete((end, failure) -> pace.end(waits.nowNanos() - sentNanos));
     }
 
     private boolean succeeded(

@@ -46,7 +46,7 @@ final class Pace {
         Optional<CompletableFuture<Void>> awake = Optional.empty();
         synchronized (this) {
             underWay -= commands;
-            if (underWay < most) {
+            if (hasRoom()) {
                 awake = waits;
                 waits = Optional.empty();
             }
@@ -54,9 +54,14 @@ final class Pace {
         awake.ifPresent(one -> one.complete(null));
     }
 
+    /** Whether another command may go now. */
+    synchronized boolean hasRoom() {
+        return underWay < most;
+    }
+
     /** Completes when another command may go. One caller at a time. */
     synchronized CompletableFuture<Void> room() {
-        if (underWay < most) {
+        if (hasRoom()) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> room = new CompletableFuture<>();

@@ -47,6 +47,7 @@ public final class Convoy<W, E> {
     private final Executor patience;
 
     private final Queue<Waiting<W, E>> waiting = new ArrayDeque<>();
+    private final Loading loading = new Loading(this::depart);
     private int underWay;
     private long loadsEnded;
     private long loadsSent;
@@ -106,17 +107,25 @@ public final class Convoy<W, E> {
         synchronized (this) {
             waiting.add(new Waiting<>(write, ended));
         }
-        depart();
+        loading.added();
         return ended;
     }
 
+    /** What this thread sends in {@code sends} leaves after it, see {@link Loading#together}. */
+    public void together(Runnable sends) {
+        loading.together(sends);
+    }
+
     private void depart() {
-        List<Waiting<W, E>> load = take();
-        if (!load.isEmpty()) {
-            CompletableFuture.completedFuture(load.stream().map(Waiting::write).toList())
-                    .thenCompose(wire)
-                    .whenComplete((ends, failure) -> arrived(load, ends, failure));
+        for (List<Waiting<W, E>> load = take(); !load.isEmpty(); load = take()) {
+            carry(load);
         }
+    }
+
+    private void carry(List<Waiting<W, E>> load) {
+        CompletableFuture.completedFuture(load.stream().map(Waiting::write).toList())
+                .thenCompose(wire)
+                .whenComplete((ends, failure) -> arrived(load, ends, failure));
     }
 
     /** Those that go now, if any. */

@@ -79,8 +79,16 @@ public final class Courier<W, E> {
 
     /** Has the leader of a group take the write; never fails, never blocks. */
     public CompletableFuture<E> send(String member, String group, W write) {
-        return convoys.computeIfAbsent(new Way(member, group), way -> convoyTo(member))
-                .send(new Letter<>(write, nanoClock.getAsLong()));
+        return convoy(member, group).send(new Letter<>(write, nanoClock.getAsLong()));
+    }
+
+    /** What this thread sends to that leader in {@code sends} goes in one call, if it fits. */
+    public void together(String member, String group, Runnable sends) {
+        convoy(member, group).together(sends);
+    }
+
+    private Convoy<Letter<W>, E> convoy(String member, String group) {
+        return convoys.computeIfAbsent(new Way(member, group), way -> convoyTo(member));
     }
 
     private Convoy<Letter<W>, E> convoyTo(String member) {

@@ -33,6 +33,15 @@ public interface RegistryStack {
     CompletableFuture<WriteResult> submit(RegistryCommand command, WriteOrigin origin);
 
     /**
+     * Runs {@code submits} on this thread, and lets the commands that it submits share their
+     * messages and syncs as far as they can. Each is taken or refused by itself. They may not leave
+     * before it has ended, so it must not wait for them.
+     */
+    default void together(Runnable submits) {
+        submits.run();
+    }
+
+    /**
      * Lets an instance's registration be seen whole, and forgets what an operator had set for it
      * before; does nothing where nobody has.
      */

@@ -8,6 +8,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.time.Clockwork;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CopierTest {
@@ -31,6 +33,9 @@ class CopierTest {
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("stack")) {
                         return Stack.JRAFT;
+                    }
+                    if (method.isDefault()) {
+                        return InvocationHandler.invokeDefault(proxy, method, arguments);
                     }
                     sent.add(arguments[0]);
                     return answer;
@@ -55,6 +60,23 @@ class CopierTest {
         answer.complete(new WriteResult.Done());
 
         assertThat(copier.whole()).isFalse();
-        assertThat(sent).doesNotContain(second);
+        assertThat(sent).contains(first).doesNotContain(second);
+    }
+
+    @Test
+    void sendsManySmallServicesInFewLoads() throws InterruptedException {
+        MemoryStack target = new MemoryStack(Stack.JRAFT);
+        Copier copier =
+                new Copier(
+                        target,
+                        MirrorFixture.TO_JRAFT,
+                        Duration.ofMinutes(1),
+                        new Waits(Clockwork.MACHINE));
+
+        copier.copy(
+                IntStream.range(0, 600).mapToObj(n -> MirrorFixture.put("s" + n, 80, "")).toList());
+
+        assertThat(copier.whole()).isTrue();
+        assertThat(target.sentTogether()).containsExactly(256, 256, 88);
     }
 }

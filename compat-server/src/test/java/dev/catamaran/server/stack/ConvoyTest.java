@@ -1,6 +1,7 @@
 package dev.catamaran.server.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,43 @@ class ConvoyTest {
 
         assertThat(loads).hasSize(6).allMatch(load -> load.size() == 1);
         assertThat(lingers).isEmpty();
+    }
+
+    @Test
+    void whatIsSentTogetherLeavesAsOneLoad() {
+        convoy.together(
+                () -> {
+                    convoy.together(() -> send(2));
+                    send(2);
+                });
+
+        assertThat(loads).containsExactly(List.of(0, 1, 2, 3));
+    }
+
+    @Test
+    void itLeavesAlsoWhenItsSenderHasFailed() {
+        Runnable failing =
+                () -> {
+                    send(2);
+                    throw new IllegalStateException("half way");
+                };
+
+        assertThatIllegalStateException().isThrownBy(() -> convoy.together(failing));
+
+        assertThat(loads).containsExactly(List.of(0, 1));
+        end(0);
+        send(1);
+        assertThat(loads).hasSize(2);
+    }
+
+    @Test
+    void nobodyWaitsForAnotherThreadThatSendsTogether() {
+        convoy.together(
+                () -> {
+                    CompletableFuture.runAsync(() -> send(1), task -> new Thread(task).start())
+                            .join();
+                    assertThat(loads).containsExactly(List.of(0));
+                });
     }
 
     @Test

@@ -23,6 +23,7 @@ public final class MemoryStack implements RegistryStack {
     private final Stack id;
     private final List<Consumer<ServiceKey>> listeners = new CopyOnWriteArrayList<>();
     private final List<WriteOrigin> origins = new ArrayList<>();
+    private final List<Integer> sentTogether = new CopyOnWriteArrayList<>();
     private BiFunction<RegistryCommand, WriteOrigin, WriteResult> gate =
             (command, origin) -> new WriteResult.Done();
     private RegistryTable table = RegistryTable.EMPTY;
@@ -104,6 +105,18 @@ public final class MemoryStack implements RegistryStack {
             put(command);
         }
         return CompletableFuture.completedFuture(result);
+    }
+
+    @Override
+    public void together(Runnable submits) {
+        int before = origins().size();
+        submits.run();
+        sentTogether.add(origins().size() - before);
+    }
+
+    /** How many commands each call of {@link #together} has executed. */
+    public List<Integer> sentTogether() {
+        return List.copyOf(sentTogether);
     }
 
     @Override

@@ -129,6 +129,11 @@ final class JRaftStack implements RegistryStack {
         return route(command, origin).thenApplyAsync(Function.identity(), results);
     }
 
+    @Override
+    public void together(Runnable submits) {
+        carrier.together(Groups.SERVICES, () -> carrier.together(Groups.INSTANCES, submits));
+    }
+
     private CompletableFuture<WriteResult> route(RegistryCommand command, WriteOrigin origin) {
         if (command instanceof PutInstance put) {
             return putInstance(put.record(), origin);

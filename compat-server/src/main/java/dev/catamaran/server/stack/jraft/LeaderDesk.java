@@ -51,6 +51,11 @@ final class LeaderDesk {
         return gate.admit(term.get(), () -> inLane(subject, request, origin, term.get()));
     }
 
+    /** What this thread has taken in {@code takes} goes into the log as one load. */
+    void together(Runnable takes) {
+        group.together(takes);
+    }
+
     private CompletableFuture<WriteResult> inLane(
             Object subject, WriteRequest request, Optional<WriteOrigin> origin, long term) {
         return lanes.run(

@@ -12,6 +12,7 @@ import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.wire.CarriedEnds;
 import dev.catamaran.wire.CarriedWrites;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -87,8 +88,13 @@ final class PeerProcessors {
 
         @Override
         public void handleRequest(RpcContext context, CarriedWrites request) {
-            List<CompletableFuture<Response>> ends =
-                    request.getWritesList().stream().map(PeerProcessors.this::take).toList();
+            List<CompletableFuture<Response>> ends = new ArrayList<>();
+            Runnable takes = () -> request.getWritesList().forEach(one -> ends.add(take(one)));
+            // a courier carries writes of one group
+            request.getWritesList().stream()
+                    .findFirst()
+                    .map(first -> desks.get(first.getGroup()))
+                    .ifPresentOrElse(desk -> desk.together(takes), takes);
             Convoy.allOf(ends)
                     .thenApply(all -> CarriedEnds.newBuilder().addAllEnds(all).build())
                     .thenAccept(context::sendResponse);

@@ -210,6 +210,11 @@ final class RaftGroup implements Gatekeeper.Led {
         return convoy.send(new Entry(ByteBuffer.wrap(LogEntries.encode(request)), term));
     }
 
+    /** What this thread proposes in {@code proposals} goes into the log as one load. */
+    void together(Runnable proposals) {
+        convoy.together(proposals);
+    }
+
     private CompletableFuture<List<Proposal.Applied>> apply(List<Entry> load) {
         List<CompletableFuture<Proposal.Applied>> ends = new ArrayList<>();
         for (Entry entry : load) {

@@ -103,6 +103,17 @@ final class WriteCarrier {
                         TimeUnit.MILLISECONDS);
     }
 
+    /** What this thread sends to a group in {@code sends} reaches its leader as one load. */
+    void together(String name, Runnable sends) {
+        Optional<Door> open = door;
+        Optional<String> other = group(name).leader().filter(leader -> !leader.equals(self));
+        if (open.isPresent() && other.isPresent()) {
+            open.get().courier().together(other.get(), name, sends);
+        } else {
+            group(name).together(sends);
+        }
+    }
+
     private RaftGroup group(String name) {
         return requireNonNull(groups.get(name), name);
     }

@@ -90,6 +90,14 @@ final class BesideReal {
     /** Writes from this member. */
     CompletableFuture<CommandForm.Result> write(
             String leader, RegistryCommand command, WriteOrigin origin) {
+        if (origin.kind() == WriteOrigin.Kind.MIRROR) {
+            // no term fences a mirror there, and it would overwrite what real servers acknowledged
+            return CompletableFuture.completedFuture(
+                    new CommandForm.Result(
+                            new WriteResult.NotNow(
+                                    "a real server leads the legacy raft: " + leader),
+                            0));
+        }
         return writer().submit(leader, command, origin);
     }
 

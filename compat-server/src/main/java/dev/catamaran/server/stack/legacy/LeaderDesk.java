@@ -12,6 +12,7 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.Convoy;
 import dev.catamaran.server.stack.Gate;
+import dev.catamaran.server.stack.Loading;
 import dev.catamaran.server.stack.TermFence;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
@@ -21,8 +22,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -50,6 +53,8 @@ final class LeaderDesk {
 
     private final ServiceBatches batches = new ServiceBatches();
     private final AtomicInteger queued = new AtomicInteger();
+    private final Queue<ServiceBatches.Waiting> arrived = new ConcurrentLinkedQueue<>();
+    private final Loading loading;
     private final TermFence terms = new TermFence();
     private final RaftLoop loop;
     private final LegacyTable table;
@@ -63,6 +68,7 @@ final class LeaderDesk {
 
     LeaderDesk(RaftLoop loop, LegacyTable table, TransitionWatch watch) {
         this.loop = loop;
+        this.loading = new Loading(() -> loop.run(this::takeArrived));
         this.table = table;
         this.watch = watch;
     }
@@ -114,11 +120,17 @@ final class LeaderDesk {
             return result;
         }
         result.whenComplete((end, failure) -> queued.decrementAndGet());
-        loop.run(() -> take(new ServiceBatches.Waiting(command, origin, result)));
+        arrived.add(new ServiceBatches.Waiting(command, origin, result));
+        loading.added();
         return result.completeOnTimeout(
                 notDone(new WriteResult.Unknown("no outcome in time")),
                 LegacySettings.PUBLISH_TIMEOUT.plusSeconds(1).toMillis(),
                 TimeUnit.MILLISECONDS);
+    }
+
+    /** What this thread submits in {@code submits} makes one change of each service. */
+    void together(Runnable submits) {
+        loading.together(submits);
     }
 
     /**
@@ -126,9 +138,12 @@ final class LeaderDesk {
      * change then, and a burst of commands does not keep the leader from hearing its followers.
      * Loop thread.
      */
-    private void take(ServiceBatches.Waiting waiting) {
-        if (batches.begins(waiting)) {
-            loop.runLast(() -> takeRest(waiting.command().service()));
+    private void takeArrived() {
+        for (ServiceBatches.Waiting next = arrived.poll(); next != null; next = arrived.poll()) {
+            ServiceKey service = next.command().service();
+            if (batches.begins(next)) {
+                loop.runLast(() -> takeRest(service));
+            }
         }
     }
 
@@ -229,37 +244,6 @@ final class LeaderDesk {
             return notNow.because();
         }
         return outcome instanceof Outcome.Unknown unknown ? unknown.because() : "committed";
-    }
-
-    /** How a command is carried out here. */
-    interface Execution {
-        CompletableFuture<CommandForm.Result> of(RegistryCommand command, WriteOrigin origin);
-    }
-
-    /**
-     * Reads what another member carried here, one order or several, and answers what came of it.
-     */
-    static CompletableFuture<RaftReply> onCommand(byte[] body, Execution execution) {
-        if (!CommandForm.isJoined(body)) {
-            return carryOut(CommandForm.decode(body), execution)
-                    .thenApply(result -> new RaftReply(200, CommandForm.encode(result)));
-        }
-        Decoded<List<Decoded<CommandForm.Order>>> orders = CommandForm.decodeAll(body);
-        if (orders instanceof Decoded.Refused<List<Decoded<CommandForm.Order>>> refused) {
-            return CompletableFuture.completedFuture(
-                    new RaftReply(400, refused.refusal().toString()));
-        }
-        List<CompletableFuture<CommandForm.Result>> results =
-                orders.orThrow().stream().map(order -> carryOut(order, execution)).toList();
-        return Convoy.allOf(results).thenApply(all -> new RaftReply(200, CommandForm.encode(all)));
-    }
-
-    private static CompletableFuture<CommandForm.Result> carryOut(
-            Decoded<CommandForm.Order> order, Execution execution) {
-        return order instanceof Decoded.Refused<CommandForm.Order> refused
-                ? CompletableFuture.completedFuture(
-                        CommandForm.Result.rejected(refused.refusal().toString()))
-                : execution.of(order.orThrow().command(), order.orThrow().origin());
     }
 
     /** Proves that this member leads and that all it holds is committed; the position. */

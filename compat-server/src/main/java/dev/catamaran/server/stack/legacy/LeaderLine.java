@@ -71,6 +71,11 @@ final class LeaderLine {
         return courier.send(leader, LegacyStack.GROUP, CommandForm.encode(command, origin));
     }
 
+    /** What this thread submits to that leader in {@code submits} goes in one call. */
+    void together(String leader, Runnable submits) {
+        courier.together(leader, LegacyStack.GROUP, submits);
+    }
+
     /** Several orders in one call. */
     private CompletableFuture<List<CommandForm.Result>> call(String leader, List<byte[]> orders) {
         if (orders.size() == 1) {

@@ -61,6 +61,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     private final LeaderDesk desk;
     private final LeaderLine line;
     private final BesideReal besideReal;
+    private final CarriedCommands carried;
 
     /**
      * A stack; touches nothing before {@link #start()}.
@@ -85,6 +86,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         this.desk = new LeaderDesk(loop, table, watch);
         this.line = new LeaderLine(client, System::nanoTime);
         this.besideReal = new BesideReal(loop, client, line, watch, ours);
+        this.carried = new CarriedCommands(loop, desk, besideReal);
     }
 
     /** Where this member goes with real 1.4 servers that leave the HTTP raft; before the start. */
@@ -123,6 +125,12 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         return origin.kind() == WriteOrigin.Kind.MIRROR
                 ? end.thenApply(CommandForm.Result::result)
                 : end.thenCompose(this::seenHere);
+    }
+
+    @Override
+    public void together(Runnable submits) {
+        leader().filter(other -> !other.equals(self))
+                .ifPresentOrElse(to -> line.together(to, submits), () -> desk.together(submits));
     }
 
     private boolean followsReal() {
@@ -328,15 +336,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
 
     /** A command another member carried here because this one writes it; the answer as JSON. */
     public CompletableFuture<RaftReply> onCommand(byte[] body, Optional<String> deadline) {
-        return line.inTime(deadline, () -> LeaderDesk.onCommand(body, this::carried));
-    }
-
-    private CompletableFuture<CommandForm.Result> carried(
-            RegistryCommand command, WriteOrigin origin) {
-        Optional<String> leader = leader();
-        return leader.isPresent() && followsReal()
-                ? besideReal.write(leader.get(), command, origin)
-                : desk.submit(command, origin);
+        return line.inTime(deadline, () -> carried.take(body));
     }
 
     /** A proof of leadership for another member's barrier; the position as text. */

@@ -3,6 +3,7 @@ package dev.catamaran.server.stack.legacy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -50,6 +51,7 @@ class GoneWithRealServersTest {
     private volatile LegacyNeighbour neighbour = LegacyNeighbour.EITHER;
     private LegacyStack stack;
     private RulesKeeper keeper;
+    private final ManualWatch watch = new ManualWatch(UpgradeState.START);
 
     @BeforeEach
     void start() throws IOException {
@@ -58,7 +60,7 @@ class GoneWithRealServersTest {
                         settings(Rules.SHARED),
                         home,
                         new LoopbackClient(SELF, Map.of(), LoopbackClient.nobodyCutOff()),
-                        new ManualWatch(UpgradeState.START),
+                        watch,
                         () -> List.of(SELF));
         stack.accompany(group);
         keeper =
@@ -132,6 +134,28 @@ class GoneWithRealServersTest {
         assertThat(put("10.0.0.4")).isInstanceOf(WriteResult.NotNow.class);
 
         awaitShown("10.0.0.1", "10.0.0.2", "10.0.0.3");
+    }
+
+    @Test
+    void theMirrorWritesNothingWhereARealServerLeads() {
+        write("10.0.0.1");
+        become(LegacyNeighbour.SWITCHED);
+        write("10.0.0.2");
+        UpgradeState jraft =
+                UpgradeState.START
+                        .movedTo(Phase.MIRRORING)
+                        .fencedFor(Phase.JRAFT)
+                        .movedTo(Phase.JRAFT);
+        watch.move(jraft);
+
+        WriteResult result =
+                stack.submit(
+                                new RegistryCommand.PutInstance(instance("10.0.0.3")),
+                                new WriteOrigin(WriteOrigin.Kind.MIRROR, jraft.epoch(), 1))
+                        .join();
+
+        assertThat(result).isInstanceOf(WriteResult.NotNow.class);
+        assertThat(group.list()).hasSize(2);
     }
 
     private void become(LegacyNeighbour next) {
