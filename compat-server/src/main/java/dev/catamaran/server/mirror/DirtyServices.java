@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
@@ -27,6 +28,9 @@ final class DirtyServices {
 
     private final Map<ServiceKey, Long> sinceNanos = new LinkedHashMap<>();
 
+    /** Up to when the slices so far have done the work that fell due. */
+    private OptionalLong paidNanos = OptionalLong.empty();
+
     private boolean hurried;
     private double lastPerSecond;
     private long lastNanos;
@@ -47,30 +51,44 @@ final class DirtyServices {
         return lastPerSecond * Math.exp(-Math.max(0, nowNanos - lastNanos) / MEMORY_NANOS);
     }
 
+    /** Whether a whole batch is to be copied now: it is full, or hurried. */
+    synchronized boolean isUrgent(int batch) {
+        return hurried || size() >= batch;
+    }
+
     /**
-     * Takes a whole batch if that is full or hurried. Else, once the oldest has lingered for so
-     * long, a slice, and besides all that are a third overdue because slices do not keep up.
+     * Takes a whole batch if that is urgent. Else the work is spread over the time that changes may
+     * linger: it takes, oldest first, the share that has fallen due since the last slice, once that
+     * is worth a {@link #SLICE} or the oldest has lingered, and all that are a third overdue.
      *
-     * @param work what a service takes of a {@link #SLICE}
+     * @param work what a service takes of a slice
      */
     synchronized Map<ServiceKey, Long> takeDue(
             int batch, Duration linger, ToIntFunction<ServiceKey> work, long nowNanos) {
-        if (hurried || size() >= batch) {
+        if (isUrgent(batch) || linger.isZero()) {
             hurried = false;
             return take(batch);
         }
-        if (oldestMs(nowNanos) < linger.toMillis()) {
+        long oldestNanos = oldestNanos(nowNanos);
+        long dueNanos = Math.min(oldestNanos, nowNanos - paidNanos.orElse(nowNanos - oldestNanos));
+        long all = sinceNanos.keySet().stream().mapToLong(work::applyAsInt).sum();
+        double share = (double) all * dueNanos / linger.toNanos();
+        if (share < SLICE && oldestNanos < linger.toNanos()) {
             return Map.of();
         }
         Map<ServiceKey, Long> taken = new LinkedHashMap<>();
-        int room = SLICE;
+        long slice = 0;
         for (Map.Entry<ServiceKey, Long> one : sinceNanos.entrySet()) {
-            if (room > 0 || nowNanos - one.getValue() >= linger.toNanos() * 4 / 3) {
+            boolean overdue = nowNanos - one.getValue() >= linger.toNanos() * 4 / 3;
+            if (overdue || slice < Math.max(SLICE, share)) {
                 taken.put(one.getKey(), one.getValue());
-                room -= work.applyAsInt(one.getKey());
+                slice += work.applyAsInt(one.getKey());
             }
         }
         sinceNanos.keySet().removeAll(taken.keySet());
+        // a service is taken whole; what that is more than was due puts the next slice off
+        double ahead = Math.max(0, slice - Math.max(0, share)) / Math.max(1, all);
+        paidNanos = OptionalLong.of(nowNanos + (long) (ahead * linger.toNanos()));
         return taken;
     }
 
@@ -108,10 +126,14 @@ final class DirtyServices {
 
     /** Age of the oldest in milliseconds; 0 when there is none. */
     synchronized long oldestMs(long nowNanos) {
+        return oldestNanos(nowNanos) / 1_000_000;
+    }
+
+    private long oldestNanos(long nowNanos) {
         long oldest = 0;
         for (long since : sinceNanos.values()) {
             oldest = Math.max(oldest, nowNanos - since);
         }
-        return oldest / 1_000_000;
+        return oldest;
     }
 }

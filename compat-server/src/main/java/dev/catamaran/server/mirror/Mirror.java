@@ -129,9 +129,13 @@ public final class Mirror implements AutoCloseable {
         return waits;
     }
 
-    /** Runs {@code task} on the thread that copies, between two turns. */
+    /** Runs {@code task} on the thread that copies, between two turns; it may write the target. */
     void betweenTurns(Runnable task) {
-        thread.execute(task);
+        thread.execute(
+                () -> {
+                    turns.copied.forget();
+                    task.run();
+                });
     }
 
     /** Copies a batch of what lingers now; completes when that has ended, however it did. */

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * How a {@link Mirror} works.
@@ -33,6 +35,11 @@ public record MirrorSettings(ReconcileLimits limits, Duration fullPassInterval, 
     /** Settings by which each change is copied at once. */
     public static MirrorSettings eager(ReconcileLimits limits, Duration fullPassInterval) {
         return new MirrorSettings(limits, fullPassInterval, Duration.ZERO);
+    }
+
+    /** Between two looks for what is due; each goes through all services that have changed. */
+    Duration look() {
+        return Collections.min(List.of(linger, LINGER)).dividedBy(2);
     }
 
     /**

@@ -40,6 +40,10 @@ final class Turns {
     private final Waits waits;
     private final DirtyServices dirty;
 
+    /** When the tail last looked for what is due. */
+    private long lookedNanos;
+
+    final Copied copied = new Copied();
     final Progress progress;
     final Quarantine quarantine;
 
@@ -57,6 +61,7 @@ final class Turns {
         this.dirty = dirty;
         this.progress = Progress.none(clockwork.nanoTime());
         this.quarantine = quarantine;
+        this.lookedNanos = clockwork.nanoTime();
     }
 
     /** Does what is due, if anything is. */
@@ -80,15 +85,18 @@ final class Turns {
         }
         clockwork.reach(Failpoint.TAIL_TAKEN);
         try {
-            // what was copied before must be seen here, or its removal would be missed
-            waits.get(stack(now.to()).barrier(BARRIER), BARRIER);
+            if (!copied.isSeen(taken.keySet(), stack(now.to()).table())) {
+                waits.get(stack(now.to()).barrier(BARRIER), BARRIER);
+                copied.reached();
+            }
         } catch (Waits.NotInTime late) {
             taken.forEach(dirty::putBack);
             pause("copy-waits", late.getMessage());
             return;
         }
         clockwork.reach(Failpoint.TAIL_TARGET_REACHED);
-        Optional<Tail> tail = quarantine.tail(taken.keySet(), copy(now.from()), copy(now.to()));
+        Copy source = copy(now.from());
+        Optional<Tail> tail = quarantine.tail(taken.keySet(), source, copy(now.to()));
         if (tail.isEmpty()) {
             // the full pass weighs it against everything and holds it back if it must
             taken.forEach(dirty::putBack);
@@ -97,7 +105,11 @@ final class Turns {
         }
         progress.partial |= !tail.get().whole();
         Copier copier = new Copier(stack(now.to()), now, COPY, waits);
+        copied.sending(tail.get().commands(), source.table());
         copier.copy(tail.get().commands());
+        if (!copier.whole()) {
+            copied.forget();
+        }
         clockwork.reach(Failpoint.TAIL_COPIED);
         settle(copier, taken);
     }
@@ -106,6 +118,10 @@ final class Turns {
         RegistryTable source = stack(now.from()).table();
         RegistryTable target = stack(now.to()).table();
         long nowNanos = clockwork.nanoTime();
+        if (!dirty.isUrgent(BATCH) && nowNanos - lookedNanos < settings.look().toNanos()) {
+            return Map.of();
+        }
+        lookedNanos = nowNanos;
         double perSecond = dirty.perSecond(nowNanos);
         double changes = perSecond * dirty.oldestMs(nowNanos) / 1_000;
         if (dirty.size() < BATCH && quarantine.isNear(dirty.keys(), changes, source, target)) {
@@ -154,7 +170,7 @@ final class Turns {
     }
 
     private void fullPass(Assignment now) throws InterruptedException {
-
+        copied.forget();
         clockwork.reach(Failpoint.PASS_BEGUN);
         progress.passing = progress.passing.or(() -> Optional.of(clockwork.nanoTime()));
         try {

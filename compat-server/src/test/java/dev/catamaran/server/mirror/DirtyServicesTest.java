@@ -6,6 +6,7 @@ import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.records.ServiceKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Batches by size and by time. */
@@ -48,12 +49,41 @@ class DirtyServicesTest {
     }
 
     @Test
-    void largeServicesGoInSlicesUntilTheyAreOverdue() {
-        List.of("a", "b", "c", "d", "e").forEach(name -> dirty.add(key(name), 0));
+    void largeServicesGoInSlicesThatAreSpreadOverTheLinger() {
+        List.of("a", "b", "c", "d", "e", "f", "g", "h").forEach(name -> dirty.add(key(name), 0));
 
-        assertThat(dirty.takeDue(9, LINGER, any -> DirtyServices.SLICE / 2, 200 * MS))
-                .containsOnlyKeys(key("a"), key("b"));
-        assertThat(dirty.takeDue(9, LINGER, any -> DirtyServices.SLICE / 2, 270 * MS)).hasSize(3);
+        assertThat(halfSlicesAt(49)).isEmpty();
+        assertThat(halfSlicesAt(50)).containsOnlyKeys(key("a"), key("b"));
+        dirty.add(key("a"), 50 * MS);
+        dirty.add(key("b"), 50 * MS);
+        assertThat(halfSlicesAt(99)).isEmpty();
+        assertThat(halfSlicesAt(150))
+                .as("a mirror that is late takes more")
+                .containsOnlyKeys(key("c"), key("d"), key("e"), key("f"));
+    }
+
+    @Test
+    void aServiceOfManySlicesIsCopiedOnceInALinger() {
+        int copies = 0;
+        for (long ms = 0; ms < 2_000; ms += 10) {
+            dirty.add(key("a"), ms * MS);
+            copies += dirty.takeDue(9, LINGER, any -> 20 * DirtyServices.SLICE, ms * MS).size();
+        }
+
+        assertThat(copies).isEqualTo(10);
+    }
+
+    @Test
+    void whatIsOverdueGoesWhateverItsSize() {
+        List.of("a", "b").forEach(name -> dirty.add(key(name), 0));
+        assertThat(halfSlicesAt(260)).hasSize(2);
+        List.of("a", "b", "c", "d", "e").forEach(name -> dirty.putBack(key(name), 0));
+
+        assertThat(halfSlicesAt(270)).hasSize(5);
+    }
+
+    private Map<ServiceKey, Long> halfSlicesAt(long ms) {
+        return dirty.takeDue(99, LINGER, any -> DirtyServices.SLICE / 2, ms * MS);
     }
 
     @Test
