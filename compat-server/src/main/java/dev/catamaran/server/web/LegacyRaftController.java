@@ -111,33 +111,21 @@ final class LegacyRaftController {
     }
 
     @PostMapping(BASE + "/datum/commit")
-    CompletableFuture<ResponseEntity<String>> commit(HttpServletRequest request)
-            throws IOException {
-        return reading(
-                request,
-                body ->
-                        decoded(
-                                CommitForm.decodePut(body),
-                                commit ->
-                                        from(
-                                                commit.source(),
-                                                request,
-                                                () -> stack.onCommit(commit))));
+    void commit(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        LateAnswer.send(request, response, committed(request, CommitForm::decodePut));
     }
 
     @DeleteMapping(BASE + "/datum/commit")
-    CompletableFuture<ResponseEntity<String>> commitDelete(HttpServletRequest request)
+    void commitDelete(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        LateAnswer.send(request, response, committed(request, CommitForm::decodeDelete));
+    }
+
+    private CompletableFuture<ResponseEntity<String>> committed(
+            HttpServletRequest request, Function<byte[], Decoded<CommitForm.Commit>> form)
             throws IOException {
-        return reading(
-                request,
-                body ->
-                        decoded(
-                                CommitForm.decodeDelete(body),
-                                commit ->
-                                        from(
-                                                commit.source(),
-                                                request,
-                                                () -> stack.onCommit(commit))));
+        Function<CommitForm.Commit, CompletableFuture<RaftReply>> take =
+                commit -> from(commit.source(), request, () -> stack.onCommit(commit));
+        return reading(request, body -> decoded(form.apply(body), take));
     }
 
     @GetMapping({BASE + "/peer", ASKED_OF_UNKNOWNS})
@@ -272,13 +260,15 @@ final class LegacyRaftController {
 
     /** A command of another member; this one should be the leader. */
     @PostMapping(INTERNAL + "/command")
-    CompletableFuture<ResponseEntity<String>> command(HttpServletRequest request)
-            throws IOException {
-        return reading(
+    void command(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        LateAnswer.send(
                 request,
-                body ->
-                        stack.onCommand(body, new Params(request).find("deadline"))
-                                .thenApply(LegacyRaftController::answer));
+                response,
+                reading(
+                        request,
+                        body ->
+                                stack.onCommand(body, new Params(request).find("deadline"))
+                                        .thenApply(LegacyRaftController::answer)));
     }
 
     @PostMapping(INTERNAL + "/probe")
