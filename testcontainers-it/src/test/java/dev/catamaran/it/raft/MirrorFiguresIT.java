@@ -56,7 +56,7 @@ class MirrorFiguresIT {
     private static final int WARMED_WITH = 2_000;
 
     /** Two clusters take so many turns, so that what else the machine does meets both alike. */
-    private static final int TURNS = 6;
+    private static final int TURNS = Integer.getInteger("catamaran.it.turns", 6);
 
     /** Twice the longest linger, so that all the mirror does for a load falls into it. */
     private static final Duration TURN = Duration.ofSeconds(6);
@@ -104,22 +104,15 @@ class MirrorFiguresIT {
             int clients,
             Function<ServerCluster, WriteRate> load)
             throws InterruptedException {
-        WriteRate.Result without = WriteRate.Result.NONE;
-        WriteRate.Result with = WriteRate.Result.NONE;
+        PairedTurns turns = new PairedTurns();
         for (int turn = 0; turn < TURNS; turn++) {
-            without = without.and(turn(single, load.apply(single), clients, turn));
-            with = with.and(turn(both, load.apply(both), clients, turn));
+            turns.add(
+                    turn(single, load.apply(single), clients, turn),
+                    turn(both, load.apply(both), clients, turn));
             // what the mirror has left to do must not slow the other cluster down
             await().atMost(LONG).until(() -> lagMs(both.addresses()) == 0);
         }
-        row(
-                "%s, %d clients | %s | %s | throughput %+.0f %%, p99 %+.0f %%",
-                what,
-                clients,
-                without,
-                with,
-                100 * (with.perSecond() / without.perSecond() - 1),
-                100 * (with.ms(99) / without.ms(99) - 1));
+        row("%s, %d clients | %s", what, clients, turns);
     }
 
     /** A lone client asks each member as often, for one of them leads. */
