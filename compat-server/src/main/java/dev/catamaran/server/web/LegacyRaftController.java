@@ -134,7 +134,9 @@ final class LegacyRaftController {
     }
 
     @GetMapping(BASE + "/datum")
-    ResponseEntity<String> datum(@RequestParam("keys") String keys) {
+    ResponseEntity<String> datum(
+            @RequestParam("keys") String keys,
+            @RequestParam(name = DatumReads.VERSION, defaultValue = "0") long version) {
         Decoded<List<String>> wanted = DatumForm.decodeKeys(keys);
         if (wanted instanceof Decoded.Refused<List<String>> refused) {
             return text(400, "caused: " + refused.refusal() + ";");
@@ -144,7 +146,7 @@ final class LegacyRaftController {
                         state -> {
                             List<Optional<Datum>> datums =
                                     wanted.orThrow().stream()
-                                            .map(key -> state.held().datums().get(key))
+                                            .map(state.datumsAt(version)::get)
                                             .toList();
                             return DatumForm.encodeList(datums);
                         });

@@ -59,7 +59,7 @@ final class Catching {
         if (all) {
             goOn(draft, running);
         } else {
-            // the leader has moved on; its next beat names the version to go to
+            // a newer beat came, or the leader keeps the version no more; the next names another
             pause(draft, running);
         }
     }
@@ -111,7 +111,7 @@ final class Catching {
         }
         running.fetchId = ++draft.fetchIds;
         running.asked = Set.copyOf(missing);
-        draft.emit(new Effect.Fetch(running.fetchId, running.target.peer().ip(), missing));
+        draft.emit(new Effect.Fetch(running.fetchId, running.target.peer().ip(), missing, target));
     }
 
     private static void arrive(Draft draft, CatchUp running, Position target) {

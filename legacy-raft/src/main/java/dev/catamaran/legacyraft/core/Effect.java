@@ -85,10 +85,20 @@ public sealed interface Effect {
         }
     }
 
-    /** Ask a member for datums by key. */
-    record Fetch(long fetchId, String member, List<String> keys) implements Effect {
+    /**
+     * Ask a member for datums by key.
+     *
+     * @param version of which they are wanted, see {@link MemberState#datumsAt}
+     */
+    record Fetch(long fetchId, String member, List<String> keys, Position version)
+            implements Effect {
         public Fetch {
             keys = List.copyOf(keys);
+        }
+
+        /** As the member holds them now. */
+        public Fetch(long fetchId, String member, List<String> keys) {
+            this(fetchId, member, keys, Position.NONE);
         }
     }
 

@@ -54,6 +54,15 @@ final class Leadership {
 
         Optional<Position> inFlight = Optional.empty();
 
+        /**
+         * The version that its last beat named, until it is sent changes again. Keys that clients
+         * keep changing would be newer than any beat by the time they are fetched.
+         */
+        Optional<Held> offered = Optional.empty();
+
+        /** Until when its answer to a round shows that it runs, is ours, and has lost nothing. */
+        long trustedUntilMs;
+
         /** Epoch under which it was last sent changes. */
         long sentEpoch;
 
@@ -72,6 +81,8 @@ final class Leadership {
             this.at = other.at;
             this.acked = other.acked;
             this.inFlight = other.inFlight;
+            this.offered = other.offered;
+            this.trustedUntilMs = other.trustedUntilMs;
             this.sentEpoch = other.sentEpoch;
             this.round = other.round;
             this.lastAnswerMs = other.lastAnswerMs;
@@ -138,6 +149,14 @@ final class Leadership {
 
     Leadership copy() {
         return new Leadership(this);
+    }
+
+    /** A version that some follower is on its way to, by {@link Position#packed}. */
+    Optional<Held> offered(long packed) {
+        return followers.values().stream()
+                .flatMap(follower -> follower.offered.stream())
+                .filter(version -> version.position().packed() == packed)
+                .findAny();
     }
 
     /** Keeps a change, and forgets those that every follower has stored or that have no room. */

@@ -139,7 +139,8 @@ final class Leading {
     /** Notes the answer of a member of ours to a round; null unless it follows this leadership. */
     private static Leadership.@Nullable Follower heard(Draft draft, RaftPeer peer, long round) {
         draft.saw(peer);
-        long ballot = peer.pledge().orElseThrow().ballot();
+        RaftPeer.Pledge pledge = peer.pledge().orElseThrow();
+        long ballot = pledge.ballot();
         if (ballot > draft.held.ballot()) {
             draft.adoptBallot(ballot);
             return null;
@@ -152,6 +153,10 @@ final class Leading {
         if (follower != null) {
             follower.lastAnswerMs = draft.nowMs;
             follower.round = Math.max(follower.round, round);
+            boolean kept = pledge.position().compareTo(follower.acked) >= 0;
+            // past the next round, not past the one after it
+            follower.trustedUntilMs =
+                    kept ? draft.nowMs + draft.settings.beatIntervalMs() * 3 / 2 : 0;
         }
         return follower;
     }
@@ -256,6 +261,7 @@ final class Leading {
                             next.get(0),
                             next.subList(1, next.size()));
             follower.inFlight = Optional.of(commit.last());
+            follower.offered = Optional.empty();
             follower.sentEpoch = draft.epoch;
             draft.emit(commit);
         } else if (draft.nowMs >= follower.nextBeatMs) {
@@ -375,7 +381,7 @@ final class Leading {
         }
     }
 
-    private static boolean caughtUp(Draft draft, Leadership.Follower follower) {
+    static boolean caughtUp(Draft draft, Leadership.Follower follower) {
         return follower.at.equals(Optional.of(draft.held.position()));
     }
 }

@@ -32,6 +32,16 @@ public interface MemberState {
     /** What this member holds durably. */
     Held held();
 
+    /**
+     * What a fetch is answered from: the version that a beat of this leader has named, for as long
+     * as a follower may be on its way to it; else what is held now.
+     *
+     * @param packed see {@link Position#packed}
+     */
+    default KeyMap<Datum> datumsAt(long packed) {
+        return held().datums();
+    }
+
     /** What this member says of itself. */
     RaftPeer peer();
 

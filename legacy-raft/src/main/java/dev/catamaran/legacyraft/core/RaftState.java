@@ -64,6 +64,14 @@ public final class RaftState implements MemberState {
     }
 
     @Override
+    public KeyMap<Datum> datumsAt(long packed) {
+        return Optional.ofNullable(leadership)
+                .flatMap(leads -> leads.offered(packed))
+                .orElse(held)
+                .datums();
+    }
+
+    @Override
     public Optional<String> leader() {
         return leader;
     }

@@ -2,12 +2,19 @@ package dev.catamaran.legacyraft.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Messages to all followers, whose answers prove that this member still leads (Raft dissertation,
  * 6.4). A beat names every key; a follower that has no use for them is sent a probe instead.
  */
 final class Rounds {
+
+    /** Keys that a follower which lacks nothing is named in a round, on average. */
+    private static final int KEYS_PER_ROUND = 100;
+
+    /** It is named all after so many rounds at the latest: its files may have been damaged. */
+    private static final int MOST_ROUNDS = 6;
 
     private Rounds() {}
 
@@ -19,12 +26,23 @@ final class Rounds {
         leadership.round++;
         draft.heartbeatDueMs = draft.settings.beatIntervalMs();
         for (Leadership.Follower follower : leadership.followers.values()) {
-            if (follower.inFlight.isPresent()) {
+            if (follower.inFlight.isPresent() || isSpared(draft, follower)) {
                 sendProbe(draft, leadership, follower);
             } else {
                 sendBeat(draft, leadership, follower);
             }
         }
+    }
+
+    /** Many keys cost both sides much, and tell nothing to one that is at the same position. */
+    private static boolean isSpared(Draft draft, Leadership.Follower follower) {
+        long spared = Math.min(MOST_ROUNDS - 1, draft.held.datums().size() / KEYS_PER_ROUND);
+        long sinceBeatMs = draft.nowMs - follower.lastBeatMs;
+        long intervalMs = draft.settings.beatIntervalMs();
+        return spared > 0
+                && Leading.caughtUp(draft, follower)
+                && draft.nowMs < follower.trustedUntilMs
+                && sinceBeatMs < spared * intervalMs + intervalMs / 2;
     }
 
     /**
@@ -43,6 +61,7 @@ final class Rounds {
 
     static void sendBeat(Draft draft, Leadership leadership, Leadership.Follower follower) {
         follower.lastBeatMs = draft.nowMs;
+        follower.offered = Optional.of(draft.held);
         follower.nextBeatMs = draft.nowMs + draft.settings.beatIntervalMs();
         draft.emit(new Effect.SendBeat(follower.member, leadership.round, beat(draft, leadership)));
     }

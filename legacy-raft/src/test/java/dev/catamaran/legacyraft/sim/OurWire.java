@@ -238,7 +238,10 @@ final class OurWire {
                             new Event.Fetched(
                                     fetch.fetchId(),
                                     fetch.keys().stream()
-                                            .flatMap(key -> datum(other, key).stream())
+                                            .map(
+                                                    other.state().datumsAt(fetch.version().packed())
+                                                            ::get)
+                                            .flatMap(Optional::stream)
                                             .toList()),
                     failed);
             return;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.KeyMap;
+import dev.catamaran.legacyraft.core.Position;
 import dev.catamaran.legacyraft.wire.DatumForm;
 import dev.catamaran.legacyraft.wire.WireLimits;
 import dev.catamaran.server.member.MemberClient;
@@ -26,6 +27,9 @@ import java.util.concurrent.CompletionException;
  */
 public final class DatumReads {
 
+    /** Parameter of {@code GET /datum} that only members of ours send: a packed position. */
+    public static final String VERSION = "catamaranVersion";
+
     static final String INVENTORY = "/catamaran/v1/internal/legacy/inventory";
     private static final String DATUM = RaftCalls.BASE + "/datum?";
 
@@ -40,13 +44,18 @@ public final class DatumReads {
         this.client = requireNonNull(client, "client is null");
     }
 
-    /** The datums of these keys that the member has. */
-    CompletableFuture<List<Datum>> ofKeys(String member, List<String> keys) {
-        return get(member, DATUM + DatumForm.encodeKeys(keys))
+    /**
+     * The datums of these keys that the member has.
+     *
+     * @param version of which they are wanted; {@link Position#NONE} for what it holds now
+     */
+    CompletableFuture<List<Datum>> ofKeys(String member, List<String> keys, Position version) {
+        String of = version.equals(Position.NONE) ? "" : "&" + VERSION + "=" + version.packed();
+        return get(member, DATUM + DatumForm.encodeKeys(keys) + of)
                 .handle(
                         (datums, failure) ->
                                 keys.size() > 1 && isTooLong(failure)
-                                        ? inHalves(member, keys)
+                                        ? inHalves(member, keys, version)
                                         : failure == null
                                                 ? CompletableFuture.completedFuture(datums)
                                                 : CompletableFuture.<List<Datum>>failedFuture(
@@ -54,12 +63,13 @@ public final class DatumReads {
                 .thenCompose(next -> next);
     }
 
-    private CompletableFuture<List<Datum>> inHalves(String member, List<String> keys) {
+    private CompletableFuture<List<Datum>> inHalves(
+            String member, List<String> keys, Position version) {
         int half = keys.size() / 2;
-        return ofKeys(member, keys.subList(0, half))
+        return ofKeys(member, keys.subList(0, half), version)
                 .thenCompose(
                         first ->
-                                ofKeys(member, keys.subList(half, keys.size()))
+                                ofKeys(member, keys.subList(half, keys.size()), version)
                                         .thenApply(second -> joined(first, second)));
     }
 

@@ -212,7 +212,8 @@ final class RaftCalls {
         CompletableFuture<?> turn =
                 open.size() < MAX_FETCHES ? CompletableFuture.completedFuture(true) : open.remove();
         CompletableFuture<List<Datum>> read =
-                turn.thenCompose(any -> reads.ofKeys(fetch.member(), fetch.keys()));
+                turn.thenCompose(
+                        any -> reads.ofKeys(fetch.member(), fetch.keys(), fetch.version()));
         open.add(read);
         read.whenComplete(
                 (datums, failure) ->

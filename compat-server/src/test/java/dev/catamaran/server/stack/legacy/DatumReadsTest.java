@@ -71,7 +71,9 @@ class DatumReadsTest {
     void whatDoesNotFitIntoOneAnswerComesInSeveral() {
         DatumReads reads = reads(12, 2 << 20);
         List<String> keys = IntStream.range(0, 12).mapToObj(i -> KEY + i).toList();
-        assertThat(reads.ofKeys(MEMBER, keys).join()).extracting(Datum::key).isEqualTo(keys);
+        assertThat(reads.ofKeys(MEMBER, keys, Position.NONE).join())
+                .extracting(Datum::key)
+                .isEqualTo(keys);
         assertThat(calls.get()).isGreaterThan(3);
     }
 

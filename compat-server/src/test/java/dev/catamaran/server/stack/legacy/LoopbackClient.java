@@ -76,10 +76,12 @@ final class LoopbackClient implements MemberClient {
                                             : CommitForm.decodeDelete(body))
                                     .orThrow());
             case "datum" -> {
-                String keys = decode(parts[1].substring("keys=".length()));
+                String[] query = parts[1].split("&" + DatumReads.VERSION + "=", -1);
+                String keys = decode(query[0].substring("keys=".length()));
+                long version = query.length == 1 ? 0 : Long.parseLong(query[1]);
                 List<Optional<Datum>> datums =
                         DatumForm.decodeKeys(keys).orThrow().stream()
-                                .map(key -> stack.state().orElseThrow().held().datums().get(key))
+                                .map(stack.state().orElseThrow().datumsAt(version)::get)
                                 .toList();
                 yield CompletableFuture.completedFuture(
                         new RaftReply(200, DatumForm.encodeList(datums)));
