@@ -7,10 +7,12 @@ import dev.catamaran.server.transition.Caller;
 import dev.catamaran.server.transition.TransitionGroup;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An operator's word that a mass delete which the mirror holds back was meant. */
@@ -53,27 +55,10 @@ public final class DeleteConfirmation {
     /** Confirms on this member. */
     CompletableFuture<OpsAnswer> confirmHere(byte[] body, Caller caller) {
         int held = mirror.status().quarantined();
-        if (held == 0) {
-            return refused("nothing is held back", "look at /catamaran/v1/status");
-        }
-        if (!mirror.status().sourceComplete()) {
-            return refused(
-                    "the primary has not been read whole, and nothing is deleted until it has",
-                    "look at /catamaran/v1/status for records that cannot be read");
-        }
-        if (!confirmed(new String(body, StandardCharsets.UTF_8))) {
-            return refused(
-                    held + " deletions are held back",
-                    "look at /catamaran/v1/diff, then repeat with the body {\"confirm\":true,"
-                            + "\"held\":"
-                            + held
-                            + "}");
-        }
-        int seen = JSON.readTree(body).path("held").asInt(held);
-        if (seen < held) {
-            return refused(
-                    held + " deletions are held back, not " + seen,
-                    "look at /catamaran/v1/diff again, then confirm that many");
+        String text = new String(body, StandardCharsets.UTF_8);
+        Optional<OpsAnswer> refusal = refusal(held, mirror.status().sourceComplete(), text);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
         }
         return audit.ordered(
                         caller,
@@ -90,6 +75,34 @@ public final class DeleteConfirmation {
                         });
     }
 
+    /** Why a body does not let so many deletions pass; empty if it does. Pure. */
+    static Optional<OpsAnswer> refusal(int held, boolean sourceComplete, String body) {
+        if (held == 0) {
+            return refused("nothing is held back", "look at /catamaran/v1/status");
+        }
+        if (!sourceComplete) {
+            return refused(
+                    "the primary has not been read whole, and nothing is deleted until it has",
+                    "look at /catamaran/v1/status for records that cannot be read");
+        }
+        String repeat =
+                "look at /catamaran/v1/diff, then repeat with the body {\"confirm\":true,\"held\":"
+                        + held
+                        + "}";
+        if (!confirmed(body)) {
+            return refused(held + " deletions are held back", repeat);
+        }
+        JsonNode seen = JSON.readTree(body).path("held");
+        if (!seen.isMissingNode() && !seen.isInt()) {
+            return refused("held is no whole number", repeat);
+        }
+        return seen.asInt(held) < held
+                ? refused(
+                        held + " deletions are held back, not " + seen,
+                        "look at /catamaran/v1/diff again, then confirm that many")
+                : Optional.empty();
+    }
+
     /** Whether a body says {@code confirm}. */
     static boolean confirmed(String body) {
         try {
@@ -99,8 +112,8 @@ public final class DeleteConfirmation {
         }
     }
 
-    private static CompletableFuture<OpsAnswer> refused(String evidence, String change) {
-        return CompletableFuture.completedFuture(
+    private static Optional<OpsAnswer> refused(String evidence, String change) {
+        return Optional.of(
                 new OpsAnswer(
                         OpsAnswer.REFUSED,
                         Reasons.one("confirm-needed", evidence, change).toString()));
