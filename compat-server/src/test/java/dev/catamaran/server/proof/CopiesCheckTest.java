@@ -44,6 +44,8 @@ class CopiesCheckTest {
     private final AtomicLong nowMs = new AtomicLong(1_000);
     private final AtomicBoolean decides = new AtomicBoolean(true);
     private long bytes;
+    private boolean silentOnRecords;
+    private int unanswered;
     private CopiesCheck check = check(A);
 
     private record Member(MemoryStack legacy, MemoryStack jraft, CopyDesk desk) {}
@@ -147,6 +149,19 @@ class CopiesCheckTest {
     }
 
     @Test
+    void whoFallsSilentInALookIsNotWaitedForAgainInIt() {
+        member(C).legacy().put(put("orders", 80, 7));
+        member(C).legacy().put(put("payments", 80, 7));
+        look(Lasting.LOOKS);
+        silentOnRecords = true;
+
+        look(2);
+
+        assertThat(unanswered).isEqualTo(2);
+        assertThat(check.report().copies().counting()).hasSize(2);
+    }
+
+    @Test
     void onlyTheDecidingMemberKnows() {
         look(1);
         decides.set(false);
@@ -225,7 +240,8 @@ class CopiesCheckTest {
                 byte[] body,
                 Duration timeout) {
             Member member = members.get(address);
-            if (member == null) {
+            if (member == null || (silentOnRecords && address.equals(C) && method.equals("GET"))) {
+                unanswered++;
                 return CompletableFuture.failedFuture(
                         new NotSentException("nobody listens", new IllegalStateException()));
             }

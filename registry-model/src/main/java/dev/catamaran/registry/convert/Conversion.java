@@ -276,9 +276,10 @@ public final class Conversion {
                             one.withMetadata(reserved.leave(one.metadata(), one.key(), losses)));
         }
         for (InstanceRecord one : entry.instances().values()) {
-            plain =
-                    plain.withInstance(
-                            one.withMetadata(reserved.leave(one.metadata(), one.key(), losses)));
+            SortedMap<String, String> labels = reserved.leave(one.metadata(), one.key(), losses);
+            if (labels.size() < one.metadata().size()) {
+                plain = plain.withInstance(one.withMetadata(labels));
+            }
         }
         return plain;
     }

@@ -56,7 +56,7 @@ public record V2Service(
 
     /** 2.x has a place for labels without text, and for no other of these. */
     private static boolean fits(LegacyExtras extras) {
-        return extras.bareLabels().size() == extras.fields().size();
+        return extras.fields().isEmpty() || extras.bareLabels().size() == extras.fields().size();
     }
 
     private static void require(boolean fits, String record) {

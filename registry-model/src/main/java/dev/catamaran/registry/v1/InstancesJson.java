@@ -68,8 +68,7 @@ public final class InstancesJson {
     }
 
     /** Empty unless all are plain instances, each listed once. */
-    private static Optional<SortedMap<InstanceKey, InstanceRecord>> readPlain(
-            ServiceKey key, String json) {
+    static Optional<SortedMap<InstanceKey, InstanceRecord>> readPlain(ServiceKey key, String json) {
         if (!looksOwn(json)) {
             return Optional.empty();
         }

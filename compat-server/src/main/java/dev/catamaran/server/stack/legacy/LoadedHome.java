@@ -11,9 +11,6 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.records.SwitchRecord;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,11 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
 /**
  * What a 1.x server would hold if it were started on a home: its files are given to it one by one.
  * It begins with a table that should be equal and shares with it what is, so that a large home
- * costs little memory. A file that is as it was at the loading before, by its SHA-256, is not
+ * costs little memory. A file that is as it was at the loading before, by its checksum, is not
  * parsed again. Knows no disk.
  */
 public final class LoadedHome {
@@ -45,7 +43,7 @@ public final class LoadedHome {
     /** The file that counts for a key, until a newer one of the same key comes. */
     private record Counting(String file, RecordFile read) {}
 
-    private record Parsed(byte[] sha256, Optional<RecordFile> read) {}
+    private record Parsed(long checksum, Optional<RecordFile> read) {}
 
     /**
      * A home as it was loaded.
@@ -90,10 +88,10 @@ public final class LoadedHome {
     /** The next file, with its name below the folder of the datums. */
     public void add(String file, String text) {
         try {
-            byte[] sha256 = sha256(text);
+            long checksum = checksum(text);
             Parsed now = parsedBefore.get(file);
-            if (now == null || !Arrays.equals(now.sha256(), sha256)) {
-                now = new Parsed(sha256, RecordFile.read(file, text, like));
+            if (now == null || now.checksum() != checksum) {
+                now = new Parsed(checksum, RecordFile.read(file, text, like));
             }
             parsed.put(file, now);
             // files of services that no server takes any more are in no stack, and told elsewhere
@@ -103,13 +101,13 @@ public final class LoadedHome {
         }
     }
 
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256")
-                    .digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+    /**
+     * Length and CRC: it is taken of every file at every look, and tells changes, not forgeries.
+     */
+    private static long checksum(String text) {
+        CRC32C crc = new CRC32C();
+        crc.update(text.getBytes(StandardCharsets.UTF_8));
+        return (long) text.length() << Integer.SIZE | crc.getValue();
     }
 
     private void add(String file, RecordFile read) {

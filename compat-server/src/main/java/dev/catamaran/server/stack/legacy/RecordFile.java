@@ -12,6 +12,7 @@ import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.registry.v1.InstancesJson;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
+import dev.catamaran.registry.v1.OwnList;
 import dev.catamaran.registry.v1.ServiceJson;
 import dev.catamaran.registry.v1.StoredDatums;
 import dev.catamaran.registry.v1.SwitchesJson;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * What a 1.x server makes of one file, small enough to be kept for as long as the file is the same.
@@ -46,24 +48,27 @@ record RecordFile(LegacyDatum head, int valueHash, Decoded<Content> content) {
      * @throws DecodeException if it holds no datum
      */
     static Optional<RecordFile> read(String file, String text, RegistryTable like) {
+        Optional<OwnList> own = OwnList.read(text);
+        if (own.isPresent()) {
+            OwnList list = own.get();
+            return Optional.of(
+                    of(list.datum(), () -> instances(list.key().key(), list.instances(), like)));
+        }
         return StoredDatums.read(Map.of(file, text)).orThrow().datums().values().stream()
                 .findFirst()
-                .map(datum -> of(datum, like));
+                .map(datum -> of(datum, () -> content(datum, like)));
     }
 
-    private static RecordFile of(LegacyDatum datum, RegistryTable like) {
+    private static RecordFile of(LegacyDatum datum, Supplier<Content> content) {
         return new RecordFile(
                 new LegacyDatum(datum.key(), datum.timestamp(), "", datum.catamaran()),
                 datum.value().hashCode(),
-                Decoded.of(
-                        () ->
-                                content(
-                                        LegacyKey.parse(datum.key()).orThrow(),
-                                        datum.value(),
-                                        like)));
+                Decoded.of(content));
     }
 
-    private static Content content(LegacyKey key, String value, RegistryTable like) {
+    private static Content content(LegacyDatum datum, RegistryTable like) {
+        LegacyKey key = LegacyKey.parse(datum.key()).orThrow();
+        String value = datum.value();
         if (value.isEmpty()) {
             throw new DecodeException("has no value", "datum");
         }
@@ -71,18 +76,19 @@ record RecordFile(LegacyDatum head, int valueHash, Decoded<Content> content) {
             return new Service(ServiceJson.decode(service.key(), value).orThrow());
         }
         if (key instanceof LegacyKey.Instances list) {
-            return new Instances(instances(list.key(), value, like));
+            return instances(list.key(), InstancesJson.decode(list.key(), value).orThrow(), like);
         }
         return new Switches(SwitchesJson.decode(value).orThrow());
     }
 
-    private static ServiceEntry instances(ServiceKey key, String value, RegistryTable like) {
+    private static Content instances(
+            ServiceKey key, SortedMap<InstanceKey, InstanceRecord> listed, RegistryTable like) {
         ServiceEntry known =
                 like.entry(key).orElseGet(() -> ServiceEntry.of(ServiceRecord.ofDefaults(key)));
-        SortedMap<InstanceKey, InstanceRecord> read =
-                new TreeMap<>(InstancesJson.decode(key, value).orThrow());
+        SortedMap<InstanceKey, InstanceRecord> read = new TreeMap<>(listed);
         read.replaceAll(
                 (at, one) -> one.withExtras(known.instances().getOrDefault(at, one).extras()));
-        return new ServiceEntry(known.service(), known.clusters(), read).sharing(known);
+        return new Instances(
+                new ServiceEntry(known.service(), known.clusters(), read).sharing(known));
     }
 }
