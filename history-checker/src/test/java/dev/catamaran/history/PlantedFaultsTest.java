@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 /**
  * A registry of two stacks in memory, driven by a few hundred writes, with faults that exist only
  * here: one for each kind of bug that double write is known for. Each must be found as what it is,
- * and without a fault there must be no finding.
+ * and without a fault there must be no finding. Among them are the kinds that Kafka's double write
+ * from ZooKeeper to KRaft had: defaults, encodings, deletes, updates against creates, failover,
+ * stale reads, lost wake-ups.
  */
 class PlantedFaultsTest {
 
@@ -104,6 +106,42 @@ class PlantedFaultsTest {
         primary.putAll(stale);
 
         assertThat(verdict()).contains(Finding.Kind.LOST).hasSize(RECORDS);
+    }
+
+    /** As KAFKA-16222. */
+    @Test
+    void findsNamesThatWereCopiedInTheirEncodedForm() {
+        List<Finding.Kind> found =
+                run(
+                        copy -> {
+                            InstanceKey key = copy.record();
+                            String ip = key.ip().replace(".", "%2E");
+                            apply(mirror, new InstanceKey(key.service(), ip, 80, ""), copy.value());
+                        });
+
+        assertThat(found).contains(Finding.Kind.LOST);
+    }
+
+    /** As KAFKA-15149, the other way round: what is there already is left as it is. */
+    @Test
+    void findsUpdatesThatWereTakenForCreates() {
+        List<Finding.Kind> found =
+                run(
+                        copy -> {
+                            boolean there =
+                                    !mirror.getOrDefault(copy.record(), List.of()).isEmpty();
+                            if (!there || copy.value().equals(Value.ABSENT)) {
+                                apply(mirror, copy.record(), copy.value());
+                            }
+                        });
+
+        assertThat(found).containsOnly(Finding.Kind.LOST);
+    }
+
+    /** As KAFKA-16563: the last changes wait for a wake-up that never comes. */
+    @Test
+    void findsAMirrorThatFellAsleep() {
+        assertThat(run((n, value) -> n < WRITES - 5)).contains(Finding.Kind.LOST);
     }
 
     @Test
