@@ -10,9 +10,7 @@ import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.transition.AuditNote;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.slf4j.Logger;
@@ -88,31 +86,30 @@ final class LegacyOps {
     @PostMapping("/allow-deletes")
     ResponseEntity<String> allow(HttpServletRequest request) throws IOException {
         int held = stack.state().map(state -> state.heldBack().size()).orElse(0);
-        if (held == 0) {
-            return refused("nothing is held back", "look at GET /catamaran/v1/legacy");
+        DeleteConfirmation.Word word;
+        try {
+            word = DeleteConfirmation.Word.read(request.getInputStream().readNBytes(MAX_BODY));
+        } catch (IllegalArgumentException illegal) {
+            return json(Leadership.illegal(illegal));
         }
-        String body =
-                new String(request.getInputStream().readNBytes(MAX_BODY), StandardCharsets.UTF_8);
-        if (!DeleteConfirmation.confirmed(body)) {
-            return refused(
-                    held + " deletions are held back",
-                    "look at GET /catamaran/v1/legacy, then repeat with the body"
-                            + " {\"confirm\":true}");
+        Optional<OpsAnswer> refusal = word.refusal(held, "/catamaran/v1/legacy");
+        if (refusal.isPresent()) {
+            return json(refusal.get());
         }
         audit.tell(
                 AuditNote.Kind.ORDER,
-                Optional.of(Callers.of(request)),
+                Optional.of(Callers.named(Callers.of(request), word.by())),
                 "allow deletions that the 1.x raft holds back on this member",
-                Map.of("held", Integer.toString(held)));
+                word.details(held));
         stack.allowDeletes();
         LOG.info("legacy-deletes-allowed held={}", held);
         return json(OpsAnswer.OK, JSON.createObjectNode().put("allowed", held));
     }
 
-    private static ResponseEntity<String> refused(String evidence, String change) {
-        return ResponseEntity.status(OpsAnswer.REFUSED)
+    private static ResponseEntity<String> json(OpsAnswer answer) {
+        return ResponseEntity.status(answer.status())
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(Reasons.one("confirm-needed", evidence, change).toString());
+                .body(answer.json());
     }
 
     private static ResponseEntity<String> json(int status, ObjectNode node) {

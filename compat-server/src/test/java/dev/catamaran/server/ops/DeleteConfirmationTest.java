@@ -1,22 +1,19 @@
 package dev.catamaran.server.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Twelve deletions are held back. */
 class DeleteConfirmationTest {
 
-    private static final String CONFIRM = "{\"confirm\":true}";
-
     @ParameterizedTest
-    @ValueSource(
-            strings = {CONFIRM, "{\"confirm\":true,\"held\":12}", "{\"confirm\":true,\"held\":13}"})
-    void whoHasSeenThemAllLetsThemPass(String body) {
-        assertThat(DeleteConfirmation.refusal(12, true, body)).isEmpty();
+    @ValueSource(strings = {"", ",'held':12", ",'held':13", ",'by':'anna','reason':'CHG-1'"})
+    void whoHasSeenThemAllLetsThemPass(String more) {
+        assertThat(word("{'confirm':true" + more + "}").refusal(12, "/diff")).isEmpty();
     }
 
     @ParameterizedTest
@@ -24,21 +21,23 @@ class DeleteConfirmationTest {
             delimiter = '|',
             textBlock =
                     """
-                    {"held":12}                     | repeat with the body
-                    yes                             | repeat with the body
-                    {"confirm":true,"held":11}      | 12 deletions are held back, not 11
-                    {"confirm":true,"held":"three"} | no whole number
-                    {"confirm":true,"held":[3]}     | no whole number
-                    {"confirm":true,"held":null}    | no whole number
+                    12 | {'held':12}                | repeat with the body
+                    12 | {'confirm':true,'held':11} | 12 deletions are held back, not 11
+                    0  | {'confirm':true}           | nothing is held back
                     """)
-    void anyOtherWordIsRefused(String body, String because) {
-        assertThat(DeleteConfirmation.refusal(12, true, body).orElseThrow().toString())
-                .contains(because);
+    void anyOtherWordIsRefused(int held, String body, String because) {
+        assertThat(word(body).refusal(held, "/diff").orElseThrow().json()).contains(because);
     }
 
-    @Test
-    void nothingPassesOnTheWordOfASourceThatIsNotWholeOrBeforeItIsHeldBack() {
-        assertThat(DeleteConfirmation.refusal(12, false, CONFIRM)).isPresent();
-        assertThat(DeleteConfirmation.refusal(0, true, CONFIRM)).isPresent();
+    @ParameterizedTest
+    @ValueSource(strings = {"'dryRun':true", "'hold':5", "'held':'three'", "'held':null"})
+    void whatIsNotUnderstoodConfirmsNothing(String more) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> word("{'confirm':true," + more + "}"));
+    }
+
+    private static DeleteConfirmation.Word word(String body) {
+        return DeleteConfirmation.Word.read(
+                body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 }
