@@ -138,7 +138,8 @@ final class Explanation {
         if (to.get() == Phase.MIRRORING && never) {
             return List.of(neverDown());
         }
-        List<Reason> blockers = Ladder.blockers(situation, to.get());
+        List<Reason> blockers = new ArrayList<>(Ladder.blockers(situation, to.get()));
+        blockers.addAll(Ladder.warnings(situation, to.get()));
         return blockers.isEmpty() ? List.of(orderNeeded(situation, to.get())) : blockers;
     }
 

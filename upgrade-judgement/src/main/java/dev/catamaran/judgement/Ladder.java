@@ -50,6 +50,13 @@ final class Ladder {
         return reasons.stream().map(reason -> reason.towards(to)).toList();
     }
 
+    /** What stands in the way of an order for the step unless it is confirmed; a policy goes on. */
+    static List<Reason> warnings(Situation situation, Phase to) {
+        return situation.state().phase() == Phase.JRAFT && to == Phase.MIRRORING
+                ? new MirrorGuards(situation).homes().stream().map(one -> one.towards(to)).toList()
+                : List.of();
+    }
+
     private static List<Reason> needs(Situation situation, Phase to) {
         Phase from = situation.state().phase();
         return switch (to) {

@@ -21,6 +21,7 @@ import java.util.OptionalLong;
  * @param neverBalancing records that can never be equal in both stacks, a bounded sample
  * @param neverBalancingCount how many such records there are
  * @param lossyRecords records of which a part cannot be carried over
+ * @param doubts what the comparisons of members and homes have found
  */
 public record MirrorEvidence(
         OptionalLong epoch,
@@ -33,7 +34,8 @@ public record MirrorEvidence(
         long quarantined,
         List<Finding> neverBalancing,
         long neverBalancingCount,
-        long lossyRecords) {
+        long lossyRecords,
+        Doubts doubts) {
 
     /** No mirror runs. */
     public static final MirrorEvidence NONE =
@@ -48,7 +50,8 @@ public record MirrorEvidence(
                     0,
                     List.of(),
                     0,
-                    0);
+                    0,
+                    Doubts.NONE);
 
     /**
      * A record that can never be equal in both stacks.
@@ -70,6 +73,7 @@ public record MirrorEvidence(
         requireNonNull(lastFullPassAgeMs, "lastFullPassAgeMs is null");
         requireNonNull(legacyDigest, "legacyDigest is null");
         requireNonNull(jraftDigest, "jraftDigest is null");
+        requireNonNull(doubts, "doubts is null");
         neverBalancing = List.copyOf(neverBalancing);
         if (lagServices < 0 || lagMs < 0 || quarantined < 0 || lossyRecords < 0) {
             throw new IllegalArgumentException("a count of the mirror is negative");

@@ -28,6 +28,7 @@ final class MirrorGuards {
         lag(reasons);
         digests(reasons);
         content(reasons);
+        reasons.addAll(copies());
         return reasons;
     }
 
@@ -144,6 +145,37 @@ final class MirrorGuards {
                             "resolve the ones named, the others are named then",
                             Command.diff(situation.self())));
         }
+    }
+
+    /** A switch would show clients the odd copy, or end the stack that still has the true one. */
+    private List<Reason> copies() {
+        return first(
+                Rule.MEMBERS_DIFFER,
+                mirror.doubts().copies(),
+                "its copy is not that of most members: ",
+                "repair it as copy-differs says; the next comparison shows that");
+    }
+
+    /** What a way down would rest on; an operator may accept it, for the stacks are equal. */
+    List<Reason> homes() {
+        return first(
+                Rule.WAY_BACK_BROKEN,
+                mirror.doubts().homes(),
+                "a start on its home would not find what the cluster holds: ",
+                "repair it as way-back-differs says, which is possible in JRAFT only; or accept it"
+                        + " with confirm");
+    }
+
+    private List<Reason> first(Rule rule, List<Doubts.Doubt> all, String what, String change) {
+        String more = all.size() > 1 ? " (and " + (all.size() - 1) + " more)" : "";
+        String explain = Command.explain(situation.self());
+        return all.stream()
+                .limit(1)
+                .map(
+                        one ->
+                                Reason.of(rule, what + one.what() + more, change, explain)
+                                        .about(one.member()))
+                .toList();
     }
 
     /** Not in the way, but to be known before there is no way back. */

@@ -51,6 +51,10 @@ final class OrderJudge {
         }
         policy(situation, move).ifPresent(blockers::add);
         blockers.addAll(Ladder.blockers(situation, move.to()));
+        List<Reason> warnings = Ladder.warnings(situation, move.to());
+        if (!move.confirm()) {
+            blockers.addAll(warnings);
+        }
         confirm(situation, move).ifPresent(blockers::add);
         if (!blockers.isEmpty()) {
             return Decision.refuse(state, situation.memory(), blockers);
@@ -61,6 +65,7 @@ final class OrderJudge {
                         && situation.settings().upgradePolicy() == UpgradePolicy.AUTO;
         UpgradeState next = wouldBounce ? taken.held(BOUNCE) : taken;
         List<Reason> because = new ArrayList<>(List.of(ordered(move)));
+        because.addAll(warnings);
         if (move.to() == Phase.FINALIZED) {
             because.addAll(new MirrorGuards(situation).losses());
         }
@@ -125,7 +130,7 @@ final class OrderJudge {
         Reason reason =
                 Reason.of(
                         Rule.ORDERED,
-                        "the hold was lifted by " + release.by(),
+                        "the hold was lifted by " + name(release.by()),
                         "nothing to do",
                         "");
         return Decision.change(state, state.released(), situation.memory(), List.of(reason));

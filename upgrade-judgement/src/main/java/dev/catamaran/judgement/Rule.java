@@ -51,6 +51,8 @@ public enum Rule {
     QUARANTINE,
     NEVER_BALANCING,
     LOSSY_RECORDS,
+    MEMBERS_DIFFER,
+    WAY_BACK_BROKEN,
 
     // fence
     SWITCH_UNDER_WAY,

@@ -29,6 +29,7 @@ class MirrorGuardsTest {
                 Arguments.of(Scene.mirror(EPOCH, 1_001, 5, "d1", "d2"), Rule.MIRROR_BEHIND),
                 Arguments.of(Scene.mirror(EPOCH, 1, 5_001, "d1", "d2"), Rule.MIRROR_BEHIND),
                 Arguments.of(Scene.mirror(EPOCH, 0, 0, "d1", "d2"), Rule.DIGESTS_DIFFER),
+                Arguments.of(Scene.doubted(EPOCH, true), Rule.MEMBERS_DIFFER),
                 Arguments.of(Scene.withContent(EPOCH, 1, List.of(), 0), Rule.QUARANTINE),
                 Arguments.of(Scene.withContent(EPOCH, 0, List.of(ALIAS), 0), Rule.NEVER_BALANCING));
     }
@@ -60,6 +61,25 @@ class MirrorGuardsTest {
         assertThat(rule).isNotNull();
         assertThat(Scene.in(Phase.MIRRORING).with(mirror).moveTo(Phase.LEGACY).verdict())
                 .isEqualTo(Verdict.MOVED);
+    }
+
+    @Test
+    void aBrokenWayBackIsGoneOnlyByWhoConfirmsIt() {
+        MirrorEvidence broken = Scene.doubted(EPOCH, false);
+
+        Decision refused = Scene.in(Phase.JRAFT).with(broken).order(down(false));
+        Decision confirmed = Scene.in(Phase.JRAFT).with(broken).order(down(true));
+
+        assertThat(refused.verdict()).isEqualTo(Verdict.REFUSED);
+        assertThat(rules(refused.because())).containsExactly(Rule.WAY_BACK_BROKEN);
+        assertThat(confirmed.verdict()).isEqualTo(Verdict.MOVED);
+        assertThat(rules(confirmed.because())).contains(Rule.WAY_BACK_BROKEN);
+        assertThat(Scene.in(Phase.JRAFT).with(broken).moveTo(Phase.FINALIZED).verdict())
+                .isEqualTo(Verdict.MOVED);
+    }
+
+    private static Order down(boolean confirm) {
+        return new Order.MoveTo(Phase.MIRRORING, false, confirm, "", "anna");
     }
 
     @Test
@@ -95,7 +115,8 @@ class MirrorGuardsTest {
                 0,
                 List.of(),
                 0,
-                0);
+                0,
+                Doubts.NONE);
     }
 
     @Test

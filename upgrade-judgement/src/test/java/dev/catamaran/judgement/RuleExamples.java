@@ -59,6 +59,10 @@ final class RuleExamples {
                     orderedLater(Scene.in(Phase.MIRRORING).with(mirror(rule)), Phase.JRAFT);
             case LOSSY_RECORDS ->
                     Scene.in(Phase.JRAFT).with(Scene.withContent(EPOCH, 0, List.of(), 3)).explain();
+            case MEMBERS_DIFFER ->
+                    Scene.in(Phase.MIRRORING).with(Scene.doubted(EPOCH, true)).explain();
+            case WAY_BACK_BROKEN ->
+                    Scene.in(Phase.JRAFT).with(Scene.doubted(EPOCH, false)).explain();
             case SWITCH_UNDER_WAY -> Scene.in(Phase.FENCED).moveTo(Phase.JRAFT).because();
             case FENCE_TIMEOUT -> timeout().because();
             case FENCE_PROBLEM -> problem(Scene.in(Phase.FENCED)).because();

@@ -231,7 +231,28 @@ final class Scene {
                 0,
                 List.of(),
                 0,
-                0);
+                0,
+                Doubts.NONE);
+    }
+
+    /** One member holds another copy than most, or its home lacks a record. */
+    static MirrorEvidence doubted(long epoch, boolean copy) {
+        String service = "public##DEFAULT_GROUP@@orders";
+        String what = copy ? service + " in the legacy stack" : service + " is missing in the home";
+        List<Doubts.Doubt> one = List.of(new Doubts.Doubt("10.0.0.3:8848", what));
+        return new MirrorEvidence(
+                OptionalLong.of(epoch),
+                0,
+                0,
+                OptionalLong.of(500),
+                true,
+                Optional.of("d1"),
+                Optional.of("d1"),
+                0,
+                List.of(),
+                0,
+                0,
+                copy ? new Doubts(one, List.of()) : new Doubts(List.of(), one));
     }
 
     static MirrorEvidence withoutFullPass(long epoch) {
@@ -246,7 +267,8 @@ final class Scene {
                 0,
                 List.of(),
                 0,
-                0);
+                0,
+                Doubts.NONE);
     }
 
     static MirrorEvidence sourceIncomplete(long epoch) {
@@ -261,7 +283,8 @@ final class Scene {
                 0,
                 List.of(),
                 0,
-                0);
+                0,
+                Doubts.NONE);
     }
 
     static MirrorEvidence withContent(
@@ -277,6 +300,7 @@ final class Scene {
                 quarantined,
                 findings,
                 findings.size(),
-                lossy);
+                lossy,
+                Doubts.NONE);
     }
 }

@@ -22,6 +22,7 @@ import dev.catamaran.server.ops.Preflight;
 import dev.catamaran.server.ops.QuarantineWatch;
 import dev.catamaran.server.ops.StatusReport;
 import dev.catamaran.server.ops.UpgradeMetrics;
+import dev.catamaran.server.proof.CopiesCheck;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.AgreedSettings;
 import dev.catamaran.server.transition.AuditTrail;
@@ -36,6 +37,7 @@ import dev.catamaran.server.transition.StateFile;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionKeeper;
 import dev.catamaran.server.transition.TransitionWatch;
+import dev.catamaran.server.transition.Witnesses;
 import dev.catamaran.server.web.ClientStreams;
 import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
@@ -96,8 +98,10 @@ class TransitionBeans {
     }
 
     @Bean
-    EvidenceSource evidenceSource(MemberRoster roster, Mirror mirror, TransitionWatch watch) {
-        return new EvidenceSource(roster, mirror, watch);
+    EvidenceSource evidenceSource(
+            MemberRoster roster, Mirror mirror, TransitionWatch watch, CopiesCheck copies) {
+        return new EvidenceSource(
+                roster, mirror, watch, () -> copies.report().doubts(), Clockwork.MACHINE);
     }
 
     @Bean
@@ -137,6 +141,7 @@ class TransitionBeans {
         return new FenceRunner(
                 stacks.byId(),
                 new SealCollector(roster, client, seals, timer, clockwork),
+                new Witnesses(roster, client, seals, timer, clockwork),
                 mirror,
                 clockwork);
     }

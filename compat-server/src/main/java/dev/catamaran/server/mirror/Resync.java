@@ -3,6 +3,7 @@ package dev.catamaran.server.mirror;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.reconcile.Reconcile;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 
 /**
  * Copies chosen services again by an operator's order, on the mirror's own thread and under its
@@ -87,7 +89,7 @@ public final class Resync {
         mirror.waits().get(work.source().barrier(BARRIER), BARRIER);
         mirror.waits().get(work.target().barrier(BARRIER), BARRIER);
         work.services = scope.services(work.source().table(), work.target().table());
-        if (work.services.isEmpty()) {
+        if (work.services.stream().noneMatch(work::isKnown)) {
             answer.complete(
                     new Resynced.Refused(
                             "no-such-record",
@@ -217,6 +219,16 @@ public final class Resync {
                     from.table().entry(key),
                     target().table().entry(key),
                     complete && from.complete());
+        }
+
+        /** Whether one of the stacks has something of this service that the order names. */
+        private boolean isKnown(ServiceKey key) {
+            return Stream.of(source(), target())
+                    .flatMap(
+                            stack ->
+                                    Reconcile.service(stack.table().entry(key), Optional.empty())
+                                            .stream())
+                    .anyMatch(scope::has);
         }
 
         private void count(List<RegistryCommand> commands) {

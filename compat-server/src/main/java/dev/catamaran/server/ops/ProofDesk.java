@@ -125,8 +125,9 @@ public final class ProofDesk {
                                     "way-back-differs",
                                     one.getKey(),
                                     word.text() + "; " + word.trouble(),
-                                    "order a resync of the service; until then do not start a 1.x"
-                                            + " server on this member's home"));
+                                    "order a resync of the service, or take its files out of the"
+                                        + " home if no stack has it; until then do not start a 1.x"
+                                        + " server on this member's home"));
         }
         return found;
     }
@@ -148,8 +149,8 @@ public final class ProofDesk {
                                 .formatted(
                                         record, place.service(), StatusReport.name(place.stack())),
                         primary
-                                ? "write the record again, every member takes it then; or empty"
-                                        + " the member's data folder and let it copy all anew"
+                                ? "repair the copy as"
+                                        + " docs/reference/decisions.md says under copy-differs"
                                 : "order a resync of the service");
         reason.put("since", at(OptionalLong.of(sinceMs)));
         return reason;

@@ -2,6 +2,8 @@ package dev.catamaran.server.proof;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.judgement.Doubts;
+import dev.catamaran.judgement.Doubts.Doubt;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceKey;
@@ -79,6 +81,22 @@ public final class CopiesCheck {
             requireNonNull(copies, "copies is null");
             records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
             wayBack = Collections.unmodifiableSortedMap(new TreeMap<>(wayBack));
+        }
+
+        /** What of it stands in the way of a switch, in the words of the judge. */
+        public Doubts doubts() {
+            return new Doubts(
+                    copies.counting().keySet().stream().map(Report::doubt).toList(),
+                    wayBack.entrySet().stream()
+                            .filter(home -> !home.getValue().trouble().isEmpty())
+                            .map(home -> new Doubt(home.getKey(), home.getValue().trouble()))
+                            .toList());
+        }
+
+        private static Doubt doubt(Place place) {
+            return new Doubt(
+                    place.member(),
+                    place.service() + " in the " + CopyForm.word(place.stack()) + " stack");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.catamaran.server.transition;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.ClusterView;
+import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.MemberEvidence;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.MirrorEvidence;
@@ -14,6 +15,7 @@ import dev.catamaran.server.mirror.MirrorStatus;
 import dev.catamaran.server.time.Clockwork;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** Puts what this member knows into the words of the judge. */
 public final class EvidenceSource {
@@ -24,6 +26,7 @@ public final class EvidenceSource {
     private final MemberDirectory members;
     private final Mirror mirror;
     private final TransitionWatch watch;
+    private final Supplier<Doubts> doubts;
     private final Clockwork clockwork;
 
     /**
@@ -32,14 +35,16 @@ public final class EvidenceSource {
      * @param members who is in the cluster
      * @param mirror this member's mirror
      * @param watch what this member has applied of the transition
+     * @param doubts what the comparisons in the background have found
+     * @param clockwork the time it lives in
      */
-    public EvidenceSource(MemberDirectory members, Mirror mirror, TransitionWatch watch) {
-        this(members, mirror, watch, Clockwork.MACHINE);
-    }
-
-    /** The same in a time of its own. */
     public EvidenceSource(
-            MemberDirectory members, Mirror mirror, TransitionWatch watch, Clockwork clockwork) {
+            MemberDirectory members,
+            Mirror mirror,
+            TransitionWatch watch,
+            Supplier<Doubts> doubts,
+            Clockwork clockwork) {
+        this.doubts = requireNonNull(doubts, "doubts is null");
         this.members = requireNonNull(members, "members is null");
         this.mirror = requireNonNull(mirror, "mirror is null");
         this.watch = requireNonNull(watch, "watch is null");
@@ -104,7 +109,8 @@ public final class EvidenceSource {
                                                 found.key(), found.rule(), found.advice()))
                         .toList(),
                 blocking.size(),
-                now.findings().size() - blocking.size());
+                now.findings().size() - blocking.size(),
+                doubts.get());
     }
 
     private OptionalLong age(OptionalLong atMs) {

@@ -20,6 +20,7 @@ public final class FenceRunner {
 
     private final Map<Stack, RegistryStack> stacks;
     private final SealCollector collector;
+    private final Witnesses witnesses;
     private final Mirror mirror;
     private final Clockwork clockwork;
 
@@ -28,20 +29,19 @@ public final class FenceRunner {
      *
      * @param stacks both stacks by id
      * @param collector seals the old primary
+     * @param witnesses confirm this member's copy of it
      * @param mirror drains it
+     * @param clockwork the time it lives in
      */
-    public FenceRunner(Map<Stack, RegistryStack> stacks, SealCollector collector, Mirror mirror) {
-        this(stacks, collector, mirror, Clockwork.MACHINE);
-    }
-
-    /** The same in a time of its own. */
     public FenceRunner(
             Map<Stack, RegistryStack> stacks,
             SealCollector collector,
+            Witnesses witnesses,
             Mirror mirror,
             Clockwork clockwork) {
         this.stacks = Map.copyOf(stacks);
         this.collector = requireNonNull(collector, "collector is null");
+        this.witnesses = requireNonNull(witnesses, "witnesses is null");
         this.mirror = requireNonNull(mirror, "mirror is null");
         this.clockwork = requireNonNull(clockwork, "clockwork is null");
     }
@@ -63,7 +63,7 @@ public final class FenceRunner {
                 .thenCompose(
                         reached -> {
                             clockwork.reach(Failpoint.FENCE_SEALED);
-                            return mirror.drain(epoch, reached, left(deadlineNanos));
+                            return drain(oldPrimary, epoch, reached, left(deadlineNanos));
                         })
                 .thenApply(
                         drained -> {
@@ -83,6 +83,18 @@ public final class FenceRunner {
                                                 failure.getCause() == null
                                                         ? failure.getMessage()
                                                         : failure.getCause().getMessage())));
+    }
+
+    /** The others are asked meanwhile, so that clients wait no longer for it. */
+    private CompletableFuture<Drained> drain(
+            Stack source, long epoch, StackPosition sealed, Duration timeout) {
+        CompletableFuture<Void> confirmed = witnesses.confirm(source, sealed, timeout);
+        return mirror.drain(epoch, sealed, timeout)
+                .thenCompose(
+                        drained ->
+                                drained.equal()
+                                        ? confirmed.thenApply(done -> drained)
+                                        : CompletableFuture.completedFuture(drained));
     }
 
     private CompletableFuture<StackPosition> seal(

@@ -77,6 +77,12 @@ public final class SealService {
                         });
     }
 
+    /** The digest of this member's copy once that has come to {@code sealed}, in hexadecimal. */
+    public CompletableFuture<String> digestAt(Stack stack, StackPosition sealed, Duration timeout) {
+        RegistryStack copy = requireNonNull(stacks.get(stack), "no such stack");
+        return copy.awaitPosition(sealed, timeout).thenApply(there -> copy.table().digest().hex());
+    }
+
     private CompletableFuture<TransitionView> epochApplied(long epoch, Duration timeout) {
         Waiter waiter = new Waiter(epoch, new CompletableFuture<>());
         waiters.add(waiter);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.transition.SealCollector;
 import dev.catamaran.server.transition.SealService;
+import dev.catamaran.server.transition.Witnesses;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.http.ResponseEntity;
@@ -12,7 +13,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Members only: seals what this member leads of the old primary while a fence is up. */
+/** Members only: this member's part in a fence. It seals the old primary, and tells its digest. */
 @RestController
 final class SealController {
 
@@ -35,5 +36,16 @@ final class SealController {
                                         ? ResponseEntity.ok(position)
                                         : ResponseEntity.status(503)
                                                 .body("not sealed: " + failure.getMessage()));
+    }
+
+    @PostMapping(Witnesses.PATH)
+    CompletableFuture<ResponseEntity<String>> witness(@RequestBody Witnesses.Question question) {
+        long timeoutMs = Math.max(1, Math.min(question.timeoutMs(), MAX_TIMEOUT_MS));
+        return seals.digestAt(question.stack(), question.sealed(), Duration.ofMillis(timeoutMs))
+                .handle(
+                        (digest, failure) ->
+                                failure == null
+                                        ? ResponseEntity.ok(digest)
+                                        : ResponseEntity.status(503).body("not there yet"));
     }
 }

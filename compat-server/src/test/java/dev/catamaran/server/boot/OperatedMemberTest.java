@@ -153,6 +153,9 @@ class OperatedMemberTest {
                 .contains("orders differs in weight: '3.0' in the home, '1.0' in the cluster");
         member.bean(CopiesCheck.class).look();
         assertThat(member.send("GET", "/catamaran/v1/explain", "")).contains("way-back-differs");
+        assertThat(member.send("POST", "/catamaran/v1/phase", "{\"to\":\"MIRRORING\"}"))
+                .startsWith("409 ")
+                .contains("way-back-broken");
         assertThat(metrics()).contains("\ncatamaran_way_back_good 0.0\n");
 
         String orders = "{\"service\":\"public##DEFAULT_GROUP@@orders\"}";
@@ -161,6 +164,9 @@ class OperatedMemberTest {
         assertThat(metrics())
                 .as("a resync mends files")
                 .contains("\ncatamaran_way_back_good 1.0\n");
+        member.bean(CopiesCheck.class).look();
+        String absent = orders.replace("}", ",\"record\":\"instance 9.9.9.9:80#DEFAULT\"}");
+        assertThat(member.send("POST", RESYNC, absent)).contains("no-such-record");
     }
 
     private static Path instances() throws IOException {

@@ -5,6 +5,7 @@ import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.transition.SealCollector;
 import dev.catamaran.server.transition.SealCollector.SealRequest;
+import dev.catamaran.server.transition.Witnesses;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,16 @@ final class MemberCalls implements MemberClient {
             return member.seals()
                     .seal(asked.stack(), asked.epoch(), Duration.ofMillis(asked.timeoutMs()))
                     .handle(MemberCalls::sealed);
+        }
+        if (path.equals(Witnesses.PATH)) {
+            Witnesses.Question asked = JSON.readValue(body, Witnesses.Question.class);
+            return member.seals()
+                    .digestAt(asked.stack(), asked.sealed(), Duration.ofMillis(asked.timeoutMs()))
+                    .handle(
+                            (digest, failure) ->
+                                    failure == null
+                                            ? response(200, digest)
+                                            : response(503, "not there yet"));
         }
         String data =
                 method.equals("POST") && path.equals(MemberReporter.PATH)

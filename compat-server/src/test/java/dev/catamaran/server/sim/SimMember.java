@@ -1,5 +1,6 @@
 package dev.catamaran.server.sim;
 
+import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.JudgeSettings;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.reconcile.Reconcile;
@@ -20,6 +21,7 @@ import dev.catamaran.server.transition.SealCollector;
 import dev.catamaran.server.transition.SealService;
 import dev.catamaran.server.transition.TransitionKeeper;
 import dev.catamaran.server.transition.TransitionView;
+import dev.catamaran.server.transition.Witnesses;
 import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
 import java.time.Duration;
@@ -81,11 +83,12 @@ final class SimMember {
         this.loop =
                 new JudgementLoop(
                         group,
-                        new EvidenceSource(roster, mirror, keeper, process),
+                        new EvidenceSource(roster, mirror, keeper, () -> Doubts.NONE, process),
                         mirror,
                         new FenceRunner(
                                 both,
                                 new SealCollector(roster, client, seals, timer, process),
+                                new Witnesses(witnesses(), client, seals, timer, process),
                                 mirror,
                                 process),
                         planted.judge(),
@@ -93,6 +96,14 @@ final class SimMember {
                                 JudgeSettings.DEFAULTS.withTimes(
                                         REPORTS.toMillis(), FENCE_LIMIT.toMillis()),
                         process);
+    }
+
+    /** Where a rule is broken nobody else is asked: they would stop the switch that shows it. */
+    private MemberRoster witnesses() {
+        Membership alone = Membership.ofPlanned(process.member(), List.of(process.member()));
+        return planted == Planted.NOTHING
+                ? roster
+                : new MemberRoster(() -> alone, this::facts, REPORTS, process::nanoTime);
     }
 
     private SelfFacts facts() {

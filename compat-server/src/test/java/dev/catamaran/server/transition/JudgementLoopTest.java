@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.Decision;
+import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.Judge;
 import dev.catamaran.judgement.JudgeSettings;
 import dev.catamaran.judgement.MemberEvidence;
@@ -159,11 +160,13 @@ class JudgementLoopTest {
         SealService seals = new SealService(stacks, keeper);
         seals.start();
         SealCollector collector = new SealCollector(members, new NoPeers(), seals, timer);
+        Witnesses witnesses =
+                new Witnesses(members, new NoPeers(), seals, timer, Clockwork.MACHINE);
         return new JudgementLoop(
                 group,
-                new EvidenceSource(members, mirror, keeper),
+                new EvidenceSource(members, mirror, keeper, () -> Doubts.NONE, Clockwork.MACHINE),
                 mirror,
-                new FenceRunner(stacks, collector, mirror),
+                new FenceRunner(stacks, collector, witnesses, mirror, Clockwork.MACHINE),
                 judge,
                 () -> JudgeSettings.DEFAULTS.withTimes(2_000, 1_500),
                 Clockwork.MACHINE);

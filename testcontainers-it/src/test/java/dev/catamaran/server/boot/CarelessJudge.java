@@ -52,6 +52,7 @@ final class CarelessJudge implements Decider {
                 seen.quarantined(),
                 seen.neverBalancing(),
                 seen.neverBalancingCount(),
-                seen.lossyRecords());
+                seen.lossyRecords(),
+                seen.doubts());
     }
 }
