@@ -31,6 +31,8 @@ public enum Failpoint {
     DRAIN_COMPARED("both stacks are equal behind the fence"),
     FENCE_BEGUN("the deciding member is about to have both stacks sealed"),
     FENCE_SEALED("both are sealed"),
+    WITNESS_ASKING("a member is about to be asked for its digest of the sealed primary"),
+    WITNESS_ANSWERED("it has told it"),
     FENCE_DRAINED("the drain has ended, and nobody knows how"),
     SEAL_ROUND_BEGUN("the members are about to be asked to seal a stack"),
     SEAL_ASKING("the next of them is about to be asked"),

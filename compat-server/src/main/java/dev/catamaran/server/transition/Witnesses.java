@@ -7,6 +7,7 @@ import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Clockwork;
+import dev.catamaran.server.time.Failpoint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -132,12 +133,14 @@ public final class Witnesses {
         }
 
         private CompletableFuture<Void> ask(String member, Duration timeout) {
+            clockwork.reach(Failpoint.WITNESS_ASKING);
             Question question = new Question(stack, sealed, Math.max(1, timeout.toMillis()));
             byte[] body = JSON.writeValueAsBytes(question);
             return client.send("POST", member, PATH, "application/json", body, timeout.plus(PAUSE))
                     .thenAccept(
                             response -> {
                                 if (response.status() == 200) {
+                                    clockwork.reach(Failpoint.WITNESS_ANSWERED);
                                     heard(member, response.text());
                                 }
                             });
@@ -166,13 +169,17 @@ public final class Witnesses {
                     .toList();
         }
 
-        private String problem() {
+        private synchronized String problem() {
             List<String> others = holding(false);
             String self = members.self();
-            return others.isEmpty()
-                    ? "no majority has confirmed the copy of " + self + " in time"
-                    : "%s decides, and its copy of the %s stack is not that of %s; see copy-differs"
-                            .formatted(self, stack, others);
+            if (others.isEmpty()) {
+                return "no majority has confirmed the copy of %s in time; %s did not answer"
+                        .formatted(
+                                self,
+                                planned.stream().filter(one -> !told.containsKey(one)).toList());
+            }
+            return "%s decides, and its copy of the %s stack is not that of %s; see copy-differs"
+                    .formatted(self, stack, others);
         }
     }
 }

@@ -50,6 +50,11 @@ enum Planted {
     /** After a switch a member answers from the other stack at once. */
     READS_DO_NOT_WAIT;
 
+    /** With witnesses no seed finds these two, so they are broken together with them. */
+    boolean asksWitnesses() {
+        return this != LEADERS_DO_NOT_ASK && this != INCOMPLETE_COUNTS_AS_WHOLE;
+    }
+
     /** The judge, or what is left of it. */
     Decider judge() {
         return this == FENCE_OUTLIVES_ITS_LEADER ? Planted::withoutFallBack : Judge::step;

@@ -98,10 +98,9 @@ final class SimMember {
                         process);
     }
 
-    /** Where a rule is broken nobody else is asked: they would stop the switch that shows it. */
     private MemberRoster witnesses() {
         Membership alone = Membership.ofPlanned(process.member(), List.of(process.member()));
-        return planted == Planted.NOTHING
+        return planted.asksWitnesses()
                 ? roster
                 : new MemberRoster(() -> alone, this::facts, REPORTS, process::nanoTime);
     }

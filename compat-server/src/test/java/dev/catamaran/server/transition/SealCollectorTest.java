@@ -6,8 +6,6 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.MemberDirectory;
-import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackPosition;
@@ -36,7 +34,7 @@ class SealCollectorTest {
                     Stack.JRAFT, new MemoryStack(Stack.JRAFT));
     private final SealCollector collector =
             new SealCollector(
-                    new TwoMembers(),
+                    new Planned(List.of(SELF, DEAD)),
                     new OneIsDead(),
                     new SealService(stacks, new ManualWatch(FENCED)),
                     timer);
@@ -61,28 +59,6 @@ class SealCollectorTest {
 
     private CompletableFuture<StackPosition> seal(boolean everyone) {
         return collector.seal(Stack.LEGACY, Set.of("legacy"), 2, everyone, Duration.ofSeconds(3));
-    }
-
-    private static final class TwoMembers implements MemberDirectory {
-        @Override
-        public String self() {
-            return SELF;
-        }
-
-        @Override
-        public List<String> addresses() {
-            return List.of(SELF, DEAD);
-        }
-
-        @Override
-        public List<String> planned() {
-            return List.of(SELF, DEAD);
-        }
-
-        @Override
-        public List<MemberInfo> members() {
-            return List.of();
-        }
     }
 
     private static final class OneIsDead implements MemberClient {

@@ -6,8 +6,6 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
-import dev.catamaran.server.member.MemberDirectory;
-import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Clockwork;
@@ -57,7 +55,7 @@ class WitnessesTest {
         assertThat(confirm(Map.of(), Duration.ofMillis(100)))
                 .failsWithin(SOON)
                 .withThrowableThat()
-                .withMessageContaining("no majority has confirmed");
+                .withMessageContaining(List.of(B, C) + " did not answer");
     }
 
     /** Who has no digest is not reached. */
@@ -69,33 +67,11 @@ class WitnessesTest {
                                 : CompletableFuture.failedFuture(new IllegalStateException("down"));
         SealService own =
                 new SealService(Map.of(Stack.LEGACY, stack), new ManualWatch(UpgradeState.START));
-        return new Witnesses(new Three(), client, own, timer, Clockwork.MACHINE)
+        return new Witnesses(new Planned(List.of(A, B, C)), client, own, timer, Clockwork.MACHINE)
                 .confirm(Stack.LEGACY, StackPosition.NONE, timeout);
     }
 
     private static MemberResponse answer(String digest) {
         return new MemberResponse(200, digest.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static final class Three implements MemberDirectory {
-        @Override
-        public String self() {
-            return A;
-        }
-
-        @Override
-        public List<String> addresses() {
-            return List.of(A, B, C);
-        }
-
-        @Override
-        public List<String> planned() {
-            return addresses();
-        }
-
-        @Override
-        public List<MemberInfo> members() {
-            return List.of();
-        }
     }
 }
