@@ -3,6 +3,7 @@ package dev.catamaran.server.mirror;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.RegistryStack;
@@ -116,6 +117,17 @@ public final class Mirror implements AutoCloseable {
         return heldBack;
     }
 
+    /**
+     * Why a mirror that began now would hold removals back, as those of records that an earlier
+     * attempt has left in the target; empty if it would not. Goes by this member's copies.
+     */
+    public Optional<String> wouldHoldBack(Stack from, Stack to) {
+        RegistryStack.Copy source = stack(from).copy();
+        ReconcilePlan<RegistryCommand> plan =
+                quarantine(source.loads()).weigh(source, stack(to).copy());
+        return plan.held() > 0 ? Optional.of(plan.because()) : Optional.empty();
+    }
+
     /** The last full pass that ended under the assignment of now. */
     public PassReport lastPass() {
         return lastPass;
@@ -227,9 +239,7 @@ public final class Mirror implements AutoCloseable {
                                 .equals(turns.progress.assignment.map(Assignment::term));
         if (!sameWork) {
             long loads = from.map(id -> stack(id).copy().loads()).orElse(0L);
-            Quarantine quarantine =
-                    new Quarantine(settings.limits(), loads, quarantineOpen.getAsBoolean());
-            turns = new Turns(stacks, settings, clockwork, dirty, quarantine);
+            turns = new Turns(stacks, settings, clockwork, dirty, quarantine(loads));
             dirty.clear();
             lastPass = PassReport.NONE;
             heldBack = OptionalInt.empty();
@@ -238,6 +248,10 @@ public final class Mirror implements AutoCloseable {
         turns.progress.moved = true;
         clockwork.reach(Failpoint.MIRROR_ASSIGNED);
         LOG.info("mirror assignment={}", now.map(Assignment::toString).orElse("none"));
+    }
+
+    private Quarantine quarantine(long loads) {
+        return new Quarantine(settings.limits(), loads, quarantineOpen.getAsBoolean());
     }
 
     private Drained drainNow(long epoch, StackPosition sealed, long deadlineNanos) {

@@ -41,6 +41,8 @@ record MovePlan(List<String> steps, Duration expected, Duration atMost, String b
      *
      * @param state where the cluster is
      * @param records records of the primary
+     * @param heldBack why the first pass of a mirror would hold removals back; empty if it would
+     *     not
      * @param lagging changed services that are not mirrored yet
      * @param trip how long a majority of the slower stack took to answer just now; empty if it did
      *     not
@@ -50,6 +52,7 @@ record MovePlan(List<String> steps, Duration expected, Duration atMost, String b
     record Facts(
             UpgradeState state,
             int records,
+            Optional<String> heldBack,
             long lagging,
             Optional<Duration> trip,
             Optional<Duration> lastFence,
@@ -72,14 +75,13 @@ record MovePlan(List<String> steps, Duration expected, Duration atMost, String b
         Phase from = facts.state().phase();
         long epoch = facts.state().epoch();
         if (from == Phase.LEGACY) {
-            return without(
-                    "at epoch %d the mirror starts and copies %d records into the JRaft stack"
-                            .formatted(epoch + 1, facts.records()));
+            return without(start(facts));
         }
         if (to == Phase.LEGACY) {
             return without(
-                    "at epoch %d the mirror stops; the JRaft stack keeps what it has and is not asked"
-                            .formatted(epoch + 1));
+                    List.of(
+                            "at epoch %d the mirror stops; the JRaft stack keeps what it has and is not asked"
+                                    .formatted(epoch + 1)));
         }
         return new MovePlan(
                 List.of(
@@ -103,6 +105,18 @@ record MovePlan(List<String> steps, Duration expected, Duration atMost, String b
                 because(facts));
     }
 
+    private static List<String> start(Facts facts) {
+        String copy =
+                "at epoch %d the mirror starts and copies %d records into the JRaft stack"
+                        .formatted(facts.state().epoch() + 1, facts.records());
+        String quarantine =
+                "what only the JRaft stack has goes into quarantine (%s); no switch is made until"
+                        + " its removal is confirmed (mirror/confirm-deletes)";
+        return facts.heldBack()
+                .map(because -> List.of(copy, quarantine.formatted(because)))
+                .orElse(List.of(copy));
+    }
+
     private static String after(Phase to) {
         return switch (to) {
             case JRAFT ->
@@ -115,8 +129,8 @@ record MovePlan(List<String> steps, Duration expected, Duration atMost, String b
         };
     }
 
-    private static MovePlan without(String step) {
-        return new MovePlan(List.of(step), Duration.ZERO, Duration.ZERO, "writes do not wait");
+    private static MovePlan without(List<String> steps) {
+        return new MovePlan(steps, Duration.ZERO, Duration.ZERO, "writes do not wait");
     }
 
     private static Duration expected(Facts facts) {

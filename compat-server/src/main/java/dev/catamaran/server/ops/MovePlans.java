@@ -84,6 +84,9 @@ public final class MovePlans {
                         new MovePlan.Facts(
                                 state,
                                 primary.table().recordCount(),
+                                state.phase() == Phase.LEGACY
+                                        ? mirror.wouldHoldBack(Stack.LEGACY, Stack.JRAFT)
+                                        : Optional.empty(),
                                 mirror.status().lagServices(),
                                 trip,
                                 fences.last(),

@@ -59,6 +59,26 @@ class MirrorDeletesTest extends MirrorFixture {
     }
 
     @Test
+    void foretellsWhatItWouldHoldBackAndTouchesNothing() {
+        for (int i = 0; i < 10; i++) {
+            jraft.put(put("svc-" + i, 1, "1"));
+            legacy.put(put("svc-" + i, 1, "1"));
+        }
+        jraft.put(put("left-over", 1, "1"));
+        assertThat(mirror.wouldHoldBack(Stack.LEGACY, Stack.JRAFT)).isEmpty();
+
+        for (int port = 2; port < 10; port++) {
+            jraft.put(put("left-over", port, "1"));
+        }
+        String foretold = mirror.wouldHoldBack(Stack.LEGACY, Stack.JRAFT).orElseThrow();
+        assertThat(foretold).contains("10 of 30 records");
+        assertThat(mirror.heldBack()).isEmpty();
+
+        mirror.assign(Optional.of(TO_JRAFT));
+        await().until(() -> mirror.status().quarantined() == 10);
+    }
+
+    @Test
     void holdsBackAMassDeleteUntilAPersonConfirms() {
         for (int i = 0; i < 200; i++) {
             jraft.put(put("svc-" + i, 1, "1"));

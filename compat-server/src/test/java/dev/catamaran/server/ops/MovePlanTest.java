@@ -68,11 +68,31 @@ class MovePlanTest {
         assertThat(stop.expected()).isZero();
     }
 
+    @Test
+    void aQuarantineIsForetold() {
+        MovePlan.Facts facts =
+                new MovePlan.Facts(
+                        UpgradeState.START,
+                        42,
+                        Optional.of("too many"),
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        LIMITS);
+
+        assertThat(MovePlan.of(Phase.MIRRORING, facts).steps())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("quarantine (too many)", "confirm-deletes");
+    }
+
     private static MovePlan.Facts facts(
             UpgradeState state, long lagging, Optional<Long> lastFenceMs) {
         return new MovePlan.Facts(
                 state,
                 42,
+                Optional.empty(),
                 lagging,
                 Optional.of(Duration.ofMillis(12)),
                 lastFenceMs.map(Duration::ofMillis),
