@@ -95,6 +95,7 @@ class MirrorFiguresIT {
         inTurns(phases + ", changes", single, both, 16, changes::get);
         inTurns(phases + ", changes", single, both, 1, changes::get);
         inTurns(phases + ", new instances", single, both, 16, any -> newInstances(50));
+        inTurns(phases + ", new instances", single, both, 1, any -> newInstances(50));
     }
 
     private static void inTurns(
@@ -173,15 +174,28 @@ class MirrorFiguresIT {
             throws Exception {
         long ordered;
         long lagMs;
-        Map<String, Long> arrived;
+        Map<String, Long> arrived = new ConcurrentHashMap<>();
+        String answer;
         SteadyWrites writes = SteadyWrites.start(rate, seats(cluster), perSecond);
         try (writes) {
             TimeUnit.NANOSECONDS.sleep(BEFORE.toNanos());
             lagMs = lagMs(cluster.addresses());
             ordered = System.nanoTime();
-            arrived = order(cluster.addresses(), to);
+            answer = order(cluster.addresses(), to, arrived);
             TimeUnit.NANOSECONDS.sleep(AFTER.toNanos());
         }
+        if (to == Phase.MIRRORING && arrived.isEmpty() && answer.contains("mirror-behind")) {
+            // the store of 1.x cannot take this load; how long that bars the way is the figure
+            long stopped = System.nanoTime();
+            climb(cluster.addresses(), to);
+            row(
+                    "to %s at %d %s a second | REFUSED, mirror-behind; there %d ms after the load",
+                    to, perSecond, what, ms(System.nanoTime() - stopped));
+            return;
+        }
+        assertThat(arrived)
+                .as("members in %s; the last answer was %s", to, answer)
+                .hasSameSizeAs(cluster.addresses());
         long first = arrived.values().stream().mapToLong(Long::longValue).min().orElseThrow();
         long last = arrived.values().stream().mapToLong(Long::longValue).max().orElseThrow();
         row(
@@ -203,9 +217,13 @@ class MirrorFiguresIT {
         return lagMs;
     }
 
-    /** When each member was first seen in the phase, by {@link System#nanoTime}. */
-    private static Map<String, Long> order(List<String> members, Phase to) throws Exception {
-        Map<String, Long> arrived = new ConcurrentHashMap<>();
+    /**
+     * The last answer to the order.
+     *
+     * @param arrived gets when each member was first seen in the phase, by {@link System#nanoTime}
+     */
+    private static String order(List<String> members, Phase to, Map<String, Long> arrived)
+            throws Exception {
         String answer = "none";
         try (MemberApi api = new MemberApi()) {
             List<Thread> watches =
@@ -223,10 +241,7 @@ class MirrorFiguresIT {
                 watch.join();
             }
         }
-        assertThat(arrived)
-                .as("members in %s; the last answer was %s", to, answer)
-                .hasSize(members.size());
-        return arrived;
+        return answer;
     }
 
     private static void arrival(MemberApi api, String member, Phase to, Map<String, Long> arrived) {
