@@ -92,7 +92,13 @@ class ProofBeans {
     @Bean
     CopiesCheck copiesCheck(
             MemberRoster roster, TransitionGroup group, CopyDesk own, HttpMemberClient client) {
-        return new CopiesCheck(roster, group::isLeader, own, client, System::currentTimeMillis);
+        return new CopiesCheck(
+                roster,
+                group::isLeader,
+                group::giveUpLeadership,
+                own,
+                client,
+                System::currentTimeMillis);
     }
 
     @Bean

@@ -154,6 +154,13 @@ public record Copies(OptionalLong lookedAtMs, List<String> members, Lasting<Plac
         return copy.getOrDefault(service, NONE);
     }
 
+    /** Whether a member differs for good while most of those compared do not. */
+    boolean isOddAmongSound(String member) {
+        Set<String> odd = new TreeSet<>();
+        counting().keySet().forEach(place -> odd.add(place.member()));
+        return odd.contains(member) && 2 * odd.size() < members.size();
+    }
+
     /** Where members differ for good, with when that was first seen. */
     public SortedMap<Place, Long> counting() {
         return differing.counting();

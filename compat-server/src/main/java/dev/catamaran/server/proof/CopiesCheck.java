@@ -25,13 +25,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks all members for the digests of their copies, where this one decides, and names those that
- * differ. Equal copies cost one short question and answer.
+ * differ. Equal copies cost one short question and answer. A member that finds itself the odd one
+ * lets another decide: its mirror goes by its own copies, and would spread what is wrong in them.
  */
 public final class CopiesCheck {
 
@@ -49,6 +51,7 @@ public final class CopiesCheck {
 
     private final MemberDirectory members;
     private final BooleanSupplier decides;
+    private final Consumer<String> stepAside;
     private final CopyDesk own;
     private final MemberClient client;
     private final LongSupplier wallMs;
@@ -105,6 +108,7 @@ public final class CopiesCheck {
      *
      * @param members who is in the cluster
      * @param decides whether this member leads the transition group
+     * @param stepAside lets another member lead it, for the reason given
      * @param own this member's copies
      * @param client reaches the others
      * @param wallMs what the clock on the wall says, in epoch milliseconds
@@ -112,11 +116,13 @@ public final class CopiesCheck {
     public CopiesCheck(
             MemberDirectory members,
             BooleanSupplier decides,
+            Consumer<String> stepAside,
             CopyDesk own,
             MemberClient client,
             LongSupplier wallMs) {
         this.members = requireNonNull(members, "members is null");
         this.decides = requireNonNull(decides, "decides is null");
+        this.stepAside = requireNonNull(stepAside, "stepAside is null");
         this.own = requireNonNull(own, "own is null");
         this.client = requireNonNull(client, "client is null");
         this.wallMs = requireNonNull(wallMs, "wallMs is null");
@@ -161,6 +167,9 @@ public final class CopiesCheck {
         byDigests = byDigests.next(digests, members.self(), wallMs.getAsLong());
         report = withRecords(wayBack);
         tell(before, report.copies());
+        if (report.copies().isOddAmongSound(members.self())) {
+            stepAside.accept("its copy is not that of most members, see copy-differs");
+        }
     }
 
     private Report withRecords(SortedMap<String, WayBack.Word> wayBack) {

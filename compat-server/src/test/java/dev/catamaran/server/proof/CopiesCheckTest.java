@@ -20,6 +20,7 @@ import dev.catamaran.server.transition.ManualWatch;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ class CopiesCheckTest {
     private final SortedMap<String, Member> members = new TreeMap<>();
     private final AtomicLong nowMs = new AtomicLong(1_000);
     private final AtomicBoolean decides = new AtomicBoolean(true);
+    private final List<String> steppedAside = new ArrayList<>();
     private long bytes;
     private boolean silentOnRecords;
     private int unanswered;
@@ -95,6 +97,28 @@ class CopiesCheckTest {
         Place place = new Place(A, Stack.JRAFT, ORDERS);
         assertThat(check.report().copies().counting().keySet()).containsExactly(place);
         assertThat(check.report().records()).containsEntry(place, "instance 10.0.0.1:81#DEFAULT");
+    }
+
+    @Test
+    void theOddOneLetsAnotherDecideOnceThatIsSure() {
+        member(A).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS - 1);
+        assertThat(steppedAside).isEmpty();
+
+        look(1);
+
+        assertThat(steppedAside).singleElement().asString().contains("copy-differs");
+    }
+
+    @Test
+    void nobodyStepsAsideForAnotherOnesCopyOrWhereMostAreOdd() {
+        member(C).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS);
+        member(A).legacy().put(put("payments", 80, 7));
+        look(Lasting.LOOKS);
+
+        assertThat(check.report().copies().counting()).hasSize(2);
+        assertThat(steppedAside).as("each change of leader would forget the finding").isEmpty();
     }
 
     @Test
@@ -192,7 +216,12 @@ class CopiesCheckTest {
                     new Member(legacy, jraft, new CopyDesk(watch, stacks, wayBack, nowMs::get)));
         }
         return new CopiesCheck(
-                new AllUp(self), decides::get, member(self).desk(), new InMemory(), nowMs::get);
+                new AllUp(self),
+                decides::get,
+                steppedAside::add,
+                member(self).desk(),
+                new InMemory(),
+                nowMs::get);
     }
 
     private static RegistryCommand put(String service, int port, double weight) {

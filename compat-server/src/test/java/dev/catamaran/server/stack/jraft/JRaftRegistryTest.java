@@ -201,6 +201,18 @@ class JRaftRegistryTest {
     }
 
     @Test
+    void aCopyTellsWhetherRecordsWentByAnEntryOrWithASnapshot() throws Exception {
+        instances.apply(InstancesState.add(instance("10.0.0.1", "c"), 1), 1);
+        instances.apply(InstancesState.delete(instance("10.0.0.1", "c"), 1), 2);
+        assertThat(registry.copy().loads()).isZero();
+
+        registry.loadInstances(List.of());
+        assertThat(registry.copy().loads()).isEqualTo(1);
+        registry.loadServices(List.of());
+        assertThat(registry.copy().loads()).isEqualTo(2);
+    }
+
+    @Test
     void aListenerThatFailsStopsNothing() throws Exception {
         registry.onChange(
                 key -> {
