@@ -97,8 +97,9 @@ final class Catching {
         }
         List<String> missing = new ArrayList<>();
         for (Beat.Item item : running.target.items()) {
-            boolean have = matches(held.datums().get(item.key()).orElse(null), item);
-            if (!have && !matches(running.fetched.get(item.key()), item)) {
+            // the cheap look first: this goes over all that was fetched, for every batch
+            if (!matches(running.fetched.get(item.key()), item)
+                    && !matches(held.datums().get(item.key()).orElse(null), item)) {
                 missing.add(item.key());
                 if (missing.size() == BATCH) {
                     break;

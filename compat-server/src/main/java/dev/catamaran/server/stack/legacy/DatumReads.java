@@ -33,8 +33,11 @@ public final class DatumReads {
     static final String INVENTORY = "/catamaran/v1/internal/legacy/inventory";
     private static final String DATUM = RaftCalls.BASE + "/datum?";
 
-    /** Characters after which a part of an inventory ends; an answer may have eight times more. */
-    private static final int PART = 8 << 20;
+    /**
+     * Characters after which a part of an inventory ends. It is parsed on a thread of the client,
+     * where answers to beats wait behind it, and its tree should be gone by the next collection.
+     */
+    private static final int PART = 256 << 10;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -80,9 +83,10 @@ public final class DatumReads {
 
     /** All datums that a member of ours has. */
     CompletableFuture<List<Datum>> all(String member) {
-        return after(member, "", List.of());
+        return after(member, "", new ArrayList<>());
     }
 
+    /** Adds to {@code before}, which nobody else has until the last part has come. */
     private CompletableFuture<List<Datum>> after(String member, String last, List<Datum> before) {
         String query = "?after=" + URLEncoder.encode(last, StandardCharsets.UTF_8);
         return get(member, INVENTORY + query)
@@ -99,8 +103,9 @@ public final class DatumReads {
                                                 + " keys");
                             }
                             String next = part.get(part.size() - 1).key();
+                            before.addAll(part);
                             return next.compareTo(last) > 0
-                                    ? after(member, next, joined(before, part))
+                                    ? after(member, next, before)
                                     : failed(member + " goes on after " + last + " with " + next);
                         });
     }

@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,9 @@ final class RaftCalls {
 
     /** By member, the fetches that no other one waits for. Loop thread only. */
     private final Map<String, Deque<CompletableFuture<?>>> fetches = new HashMap<>();
+
+    /** Inventories that are being read. */
+    private final Set<Effect.FetchInventory> inventories = ConcurrentHashMap.newKeySet();
 
     /** The last beat and its body: it goes to all members alike. Loop thread only. */
     private @Nullable Beat lastBeat;
@@ -223,17 +228,25 @@ final class RaftCalls {
                                         : new Event.FetchFailed(fetch.fetchId())));
     }
 
+    /**
+     * A leader asks every second until it has one, and a large one takes longer. Were each question
+     * sent, they would slow each other down until all of them time out.
+     */
     private void inventory(Effect.FetchInventory wanted) {
+        if (!inventories.add(wanted)) {
+            return;
+        }
         String member = wanted.member();
         reads.all(member)
                 .whenComplete(
-                        (datums, failure) ->
-                                events.accept(
-                                        failure == null
-                                                ? new Event.InventoryArrived(
-                                                        member, wanted.ballot(), datums)
-                                                : new Event.InventoryFailed(
-                                                        member, wanted.ballot())));
+                        (datums, failure) -> {
+                            inventories.remove(wanted);
+                            events.accept(
+                                    failure == null
+                                            ? new Event.InventoryArrived(
+                                                    member, wanted.ballot(), datums)
+                                            : new Event.InventoryFailed(member, wanted.ballot()));
+                        });
     }
 
     /** No answer is no event: who asked asks again. */

@@ -70,6 +70,24 @@ class RaftCallsTest {
         assertThat(sent).hasSize(1);
     }
 
+    @Test
+    void anInventoryThatTakesLongIsNotAskedForAgainMeanwhile() {
+        List<CompletableFuture<MemberResponse>> sent = new ArrayList<>();
+        List<Event> events = new ArrayList<>();
+        RaftCalls calls = holding(sent, events);
+        Effect.FetchInventory wanted = new Effect.FetchInventory("10.0.0.2:8848", 3);
+        calls.send(wanted);
+        calls.send(wanted);
+        assertThat(sent).hasSize(1);
+
+        sent.get(0).completeExceptionally(new IOException("reset"));
+        calls.send(wanted);
+        assertThat(sent).as("after a failure").hasSize(2);
+        calls.send(new Effect.FetchInventory("10.0.0.2:8848", 4));
+        assertThat(sent).as("under another ballot").hasSize(3);
+        assertThat(events).containsExactly(new Event.InventoryFailed("10.0.0.2:8848", 3));
+    }
+
     private static RaftCalls holding(
             List<CompletableFuture<MemberResponse>> sent, List<Event> events) {
         return new RaftCalls(
