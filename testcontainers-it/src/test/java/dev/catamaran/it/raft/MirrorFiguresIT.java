@@ -12,6 +12,7 @@ import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.members.ClusterStatus;
 import dev.catamaran.tool.members.MemberApi;
 import java.io.IOException;
 import java.time.Duration;
@@ -267,13 +268,20 @@ class MirrorFiguresIT {
         try (ServerCluster cluster = ClusterPlan.of(OurCluster.lasting(), 3).prepare();
                 MemberApi api = new MemberApi()) {
             ManyServices.write(cluster.homes(), INSTANCES / EACH, EACH);
+            long started = System.nanoTime();
             cluster.start();
             for (ServerNode node : cluster.nodes()) {
                 // each takes over the files of 1.x first
                 node.awaitUp(LONG);
             }
-            SteadyWrites writes =
-                    SteadyWrites.start(new WriteRate("beside", 50), seats(cluster), 20);
+            WriteRate beside = new WriteRate("beside", 50);
+            for (String member : cluster.addresses()) {
+                try (LoadConnection connection = new LoadConnection(member)) {
+                    await().atMost(LONG).until(() -> beside.register(connection));
+                }
+            }
+            row("first start on these homes | writes after %d ms", ms(System.nanoTime() - started));
+            SteadyWrites writes = SteadyWrites.start(beside, seats(cluster), 20);
             long ordered;
             long equal;
             try (writes) {
@@ -281,10 +289,10 @@ class MirrorFiguresIT {
                 ordered = System.nanoTime();
                 climb(cluster.addresses(), Phase.MIRRORING);
                 await().atMost(LONG)
-                        .pollInterval(Duration.ofMillis(25))
+                        // a status counts all records that differ: asked often, it slows the copy
+                        .pollInterval(Duration.ofSeconds(1))
                         .ignoreExceptions()
-                        // between two of the writes that go on
-                        .until(() -> api.status(cluster.addresses().get(0)).equal());
+                        .until(() -> isCopied(api, cluster.addresses()));
                 equal = System.nanoTime();
             }
             row(
@@ -296,6 +304,17 @@ class MirrorFiguresIT {
             row("— before it | %s", writes.between(ordered - BEFORE.toNanos() / 2, ordered));
             row("— in it | %s", writes.between(ordered, equal));
         }
+    }
+
+    /** All but the writes that go on; only the member that runs the mirror tells a lag. */
+    private static boolean isCopied(MemberApi api, List<String> members) throws IOException {
+        for (String member : members) {
+            ClusterStatus status = api.status(member);
+            if (status.equal() || (status.lagRecords() > 0 && status.lagRecords() < 500)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static long ms(long nanos) {
