@@ -186,13 +186,12 @@ class MirrorFiguresIT {
             TimeUnit.NANOSECONDS.sleep(AFTER.toNanos());
         }
         if (to == Phase.MIRRORING && arrived.isEmpty() && answer.contains("mirror-behind")) {
-            // the store of 1.x cannot take this load; how long that bars the way is the figure
+            // the store of 1.x cannot take this load; how long that bars the way is told first
             long stopped = System.nanoTime();
             climb(cluster.addresses(), to);
             row(
                     "to %s at %d %s a second | REFUSED, mirror-behind; there %d ms after the load",
                     to, perSecond, what, ms(System.nanoTime() - stopped));
-            return;
         }
         assertThat(arrived)
                 .as("members in %s; the last answer was %s", to, answer)
@@ -294,6 +293,9 @@ class MirrorFiguresIT {
                         .ignoreExceptions()
                         .until(() -> isCopied(api, cluster.addresses()));
                 equal = System.nanoTime();
+            }
+            for (String member : cluster.addresses()) {
+                await().atMost(LONG).until(() -> api.status(member).equal());
             }
             row(
                     "first copy of %d instances in %d services | %d ms, %.0f instances a second",
