@@ -14,7 +14,8 @@ import java.util.List;
  * @param beatIntervalMs time between beats; 5 s in 1.x
  * @param publishTimeoutMs longest wait for a majority before a change's outcome is unknown; 5 s in
  *     1.x
- * @param gatherTimeoutMs longest wait for the inventories of all members at the first start
+ * @param gatherTimeoutMs silence after which the first start goes on without a member, and the
+ *     longest wait for real voters
  */
 public record CoreSettings(
         String self,

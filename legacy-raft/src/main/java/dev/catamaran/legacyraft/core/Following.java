@@ -163,6 +163,10 @@ final class Following {
             draft.note("leader-followed leader=" + peer.ip() + " ballot=" + ballot);
         }
         draft.resetLeaderDue();
+        if (pledge.position().index() == 0) {
+            // it still gathers, and will write all before it is heard again
+            draft.leaderDueMs += Gathering.graceMs(draft);
+        }
         return true;
     }
 

@@ -15,7 +15,30 @@ final class Gathering {
 
     private static final long ASK_AGAIN_MS = 1_000;
 
+    /** Twice what a file took with three members on two slow cores (docs/benchmarks.md). */
+    private static final long FILE_MS = 2;
+
     private Gathering() {}
+
+    /**
+     * How much longer than usual a member may be silent at the first start: it backs all its files
+     * up, writes them again with a position, and does nothing else meanwhile. Taken for dead, it
+     * would be left out, or another leader would begin the same work anew. Its files are taken to
+     * be as many as those here.
+     */
+    static long graceMs(Draft draft) {
+        return draft.held.datums().size() * FILE_MS;
+    }
+
+    /** The same for a leader that cannot serve before others have their first version; else 0. */
+    static long graceMs(Draft draft, Leadership leadership) {
+        boolean first =
+                leadership.stage != Leadership.Stage.SERVING
+                        && draft.seen.values().stream()
+                                .flatMap(peer -> peer.pledge().stream())
+                                .anyMatch(pledge -> pledge.position().index() == 0);
+        return first ? graceMs(draft) : 0;
+    }
 
     static void begin(Draft draft, Leadership leadership) {
         leadership.stage = Leadership.Stage.GATHERING;
@@ -80,22 +103,37 @@ final class Gathering {
     }
 
     /**
-     * All that there is will do. Without some members a majority that has lost nothing holds what
-     * was acknowledged; what a broken file held may be with those that are missing.
+     * All that there is will do. One that answers is waited for however long its files take: what
+     * it alone holds would be deleted. Without the silent ones a majority that has lost nothing
+     * holds what was acknowledged; what a broken file held may be with those that are missing.
      */
     private static boolean isEnough(Draft draft, Leadership leadership) {
         Set<String> have = leadership.inventories.keySet();
         if (have.size() == draft.settings.members().size()) {
             return true;
         }
-        boolean late = draft.nowMs - leadership.gatherSinceMs >= draft.settings.gatherTimeoutMs();
-        if (late && have.size() + leadership.real.size() == draft.settings.members().size()) {
+        if (draft.nowMs - leadership.gatherSinceMs < draft.settings.gatherTimeoutMs()) {
+            return false;
+        }
+        if (have.size() + leadership.real.size() == draft.settings.members().size()) {
             return true;
         }
+        List<String> awaited = awaited(draft, leadership);
+        if (!awaited.isEmpty()) {
+            tell(
+                    draft,
+                    leadership,
+                    "gathering-reads from="
+                            + awaited
+                            + " advice=nothing; writes wait until their files are read. One that"
+                            + " is stopped is left out, with the records that it alone holds");
+            return false;
+        }
         long whole = have.stream().filter(leadership.whole::contains).count();
-        if (late && whole < draft.settings.majority() && !leadership.waitTold) {
-            leadership.waitTold = true;
-            draft.note(
+        if (whole < draft.settings.majority()) {
+            tell(
+                    draft,
+                    leadership,
                     "gathering-waits heard="
                             + have
                             + " whole="
@@ -103,7 +141,26 @@ final class Gathering {
                             + " advice=start the other members; what a broken file held may be with"
                             + " them alone. Take those that are gone for good from the list");
         }
-        return late && whole >= draft.settings.majority();
+        return whole >= draft.settings.majority();
+    }
+
+    /** Members whose inventory lacks and that have not been silent for long. */
+    private static List<String> awaited(Draft draft, Leadership leadership) {
+        long silenceMs = draft.settings.gatherTimeoutMs() + graceMs(draft);
+        return leadership.followers.values().stream()
+                .filter(follower -> draft.nowMs - follower.lastAnswerMs < silenceMs)
+                .map(follower -> follower.member)
+                .filter(member -> !leadership.inventories.containsKey(member))
+                .filter(member -> !leadership.real.contains(member))
+                .toList();
+    }
+
+    /** Says what is waited for, whenever that changes. */
+    private static void tell(Draft draft, Leadership leadership, String wait) {
+        if (!wait.equals(leadership.waitTold)) {
+            leadership.waitTold = wait;
+            draft.note(wait);
+        }
     }
 
     private static void uniteIfComplete(Draft draft, Leadership leadership) {

@@ -111,7 +111,7 @@ final class Leadership {
     long round;
     long gatherSinceMs;
     long gatherAgainMs;
-    boolean waitTold;
+    String waitTold = "";
     @Nullable Beat lastBeat;
 
     Leadership(long ballot, List<String> others, long nowMs) {

@@ -76,15 +76,13 @@ final class Leading {
         if (leadership == null) {
             return;
         }
+        long silenceMs = draft.settings.leaderTimeoutMs() + Gathering.graceMs(draft, leadership);
         long heard =
                 leadership.followers.values().stream()
-                        .filter(
-                                follower ->
-                                        draft.nowMs - follower.lastAnswerMs
-                                                < draft.settings.leaderTimeoutMs())
+                        .filter(follower -> draft.nowMs - follower.lastAnswerMs < silenceMs)
                         .count();
         if (heard + 1 < draft.settings.majority()) {
-            draft.stepDown("no majority answered for " + draft.settings.leaderTimeoutMs() + " ms");
+            draft.stepDown("no majority answered for " + silenceMs + " ms");
             return;
         }
         draft.resetLeaderDue();
