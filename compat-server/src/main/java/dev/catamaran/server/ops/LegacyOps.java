@@ -85,23 +85,24 @@ final class LegacyOps {
     /** What a real leader's beats do not list any more goes, on this member. */
     @PostMapping("/allow-deletes")
     ResponseEntity<String> allow(HttpServletRequest request) throws IOException {
-        int held = stack.state().map(state -> state.heldBack().size()).orElse(0);
         DeleteConfirmation.Word word;
         try {
             word = DeleteConfirmation.Word.read(request.getInputStream().readNBytes(MAX_BODY));
         } catch (IllegalArgumentException illegal) {
             return json(Leadership.illegal(illegal));
         }
+        int held = stack.state().map(state -> state.heldBack().size()).orElse(0);
         Optional<OpsAnswer> refusal = word.refusal(held, "/catamaran/v1/legacy");
-        if (refusal.isPresent()) {
-            return json(refusal.get());
-        }
         audit.tell(
                 AuditNote.Kind.ORDER,
                 Optional.of(Callers.named(Callers.of(request), word.by())),
-                "allow deletions that the 1.x raft holds back on this member",
+                (refusal.isEmpty() ? "" : "refused: ")
+                        + "allow deletions that the 1.x raft holds back on this member",
                 word.details(held));
-        stack.allowDeletes();
+        if (refusal.isPresent()) {
+            return json(refusal.get());
+        }
+        stack.allowDeletes(held);
         LOG.info("legacy-deletes-allowed held={}", held);
         return json(OpsAnswer.OK, JSON.createObjectNode().put("allowed", held));
     }

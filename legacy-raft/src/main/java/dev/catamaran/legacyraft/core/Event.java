@@ -74,6 +74,9 @@ public sealed interface Event {
     /** Datums asked for did not come. */
     record FetchFailed(long fetchId) implements Event {}
 
+    /** A part of a member's list of datums came: it lives, though it may answer nothing else. */
+    record InventoryComes(String member, long ballot) implements Event {}
+
     /** A member's whole list of datums came. */
     record InventoryArrived(String member, long ballot, List<Datum> datums) implements Event {
         public InventoryArrived {
@@ -176,8 +179,12 @@ public sealed interface Event {
         }
     }
 
-    /** An operator wants what is held back deleted. */
-    record DeletesAllowed() implements Event {}
+    /**
+     * An operator wants what is held back deleted.
+     *
+     * @param most how many the operator has seen; if there are more by now, none is deleted
+     */
+    record DeletesAllowed(int most) implements Event {}
 
     /** This member cannot do a leader's duty; if it leads, another one is to. */
     record LeadershipGivenUp(String because) implements Event {}

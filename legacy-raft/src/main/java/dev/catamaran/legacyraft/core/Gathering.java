@@ -58,6 +58,19 @@ final class Gathering {
         uniteIfComplete(draft, leadership);
     }
 
+    static void onComes(Draft draft, Event.InventoryComes comes) {
+        Leadership leadership = draft.leadership;
+        if (leadership == null
+                || leadership.stage != Leadership.Stage.GATHERING
+                || leadership.ballot != comes.ballot()) {
+            return;
+        }
+        Leadership.Follower follower = leadership.followers.get(comes.member());
+        if (follower != null) {
+            follower.lastAnswerMs = draft.nowMs;
+        }
+    }
+
     static void onArrived(Draft draft, Event.InventoryArrived arrived) {
         Leadership leadership = draft.leadership;
         if (leadership == null
@@ -125,8 +138,9 @@ final class Gathering {
                     leadership,
                     "gathering-reads from="
                             + awaited
-                            + " advice=nothing; writes wait until their files are read. One that"
-                            + " is stopped is left out, with the records that it alone holds");
+                            + " advice=writes wait until their files are read; if that does not"
+                            + " end, see inventory-failed in the log of the leader. One that is"
+                            + " stopped is left out, with the records that it alone holds");
             return false;
         }
         long whole = have.stream().filter(leadership.whole::contains).count();
@@ -197,6 +211,7 @@ final class Gathering {
                         + " differing="
                         + differing.stream().sorted().limit(10).toList());
         leadership.inventories.clear();
+        leadership.waitTold = "";
         leadership.stage = Leadership.Stage.STAMPING;
         Leading.stamp(draft, leadership, best.values());
     }

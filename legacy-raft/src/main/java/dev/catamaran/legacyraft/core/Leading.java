@@ -68,6 +68,8 @@ final class Leading {
     static void giveUp(Draft draft, String because) {
         if (draft.leads() && draft.settings.majority() > 1) {
             draft.stepDown(because);
+            // whoever else can lead has time to
+            draft.leaderDueMs += draft.settings.leaderTimeoutMs();
         }
     }
 

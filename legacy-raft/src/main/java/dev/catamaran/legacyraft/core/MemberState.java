@@ -53,6 +53,11 @@ public interface MemberState {
     /** Whether this member leads and takes changes. */
     boolean isServing();
 
+    /** What keeps this leader from serving for longer than usual, with advice; else empty. */
+    default String waitsFor() {
+        return "";
+    }
+
     /** Names the leadership of this member that is under way; 0 while it does not lead. */
     long leadership();
 

@@ -81,6 +81,8 @@ public final class RaftCore {
             Leading.onCommitAnswered(draft, answered);
         } else if (event instanceof Event.CommitFailed failed) {
             Leading.onCommitFailed(draft, failed);
+        } else if (event instanceof Event.InventoryComes comes) {
+            Gathering.onComes(draft, comes);
         } else if (event instanceof Event.InventoryArrived arrived) {
             Gathering.onArrived(draft, arrived);
         } else if (event instanceof Event.ServicesTold told) {

@@ -87,6 +87,11 @@ public final class RaftState implements MemberState {
     }
 
     @Override
+    public String waitsFor() {
+        return leadership == null ? "" : leadership.waitTold;
+    }
+
+    @Override
     public long leadership() {
         return leadership == null ? 0 : held.ballot();
     }

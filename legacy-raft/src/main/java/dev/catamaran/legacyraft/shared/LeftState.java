@@ -57,8 +57,8 @@ public final class LeftState implements MemberState {
         if (event instanceof Event.StoreRead read) {
             return take(read);
         }
-        if (event instanceof Event.DeletesAllowed) {
-            return letGo();
+        if (event instanceof Event.DeletesAllowed allowed) {
+            return letGo(allowed.most());
         }
         return new Step(this, answer(event).stream().toList());
     }
@@ -113,7 +113,12 @@ public final class LeftState implements MemberState {
     }
 
     /** An operator has looked and wants them gone: the real servers are right. */
-    private Step letGo() {
+    private Step letGo(int most) {
+        if (held.heldBack().size() > most) {
+            return new Step(
+                    this,
+                    List.of(new Effect.Noted(Quarantine.grown(held.heldBack().size(), most))));
+        }
         List<Effect> effects = new ArrayList<>();
         List<String> keys = new ArrayList<>();
         held.heldBack().forEach((key, made) -> keys.add(key));

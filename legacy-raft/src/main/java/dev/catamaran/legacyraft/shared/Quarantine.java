@@ -258,10 +258,28 @@ record Quarantine(
                                 held.beside.without(key)));
     }
 
-    /** An operator has looked and wants them gone: the leader is right. */
-    static void allow(Work work) {
+    /** What is held back, or doubted by this leader. */
+    static SortedSet<String> keys(Work work) {
         if (work.lead != null) {
-            SortedSet<String> doubted = Uniting.doubted(work, work.lead);
+            return Uniting.doubted(work, work.lead);
+        }
+        return work.heldBack == null ? new TreeSet<>() : new TreeSet<>(work.heldBack.keys);
+    }
+
+    /** Why an operator's word deletes nothing. */
+    static String grown(int held, int allowed) {
+        return "deletes-not-allowed keys=%d allowed=%d advice=look at them and allow them again"
+                .formatted(held, allowed);
+    }
+
+    /** An operator has looked and wants them gone: the leader is right. */
+    static void allow(Work work, int most) {
+        SortedSet<String> doubted = keys(work);
+        if (doubted.size() > most) {
+            work.note(grown(doubted.size(), most));
+            return;
+        }
+        if (work.lead != null) {
             work.note("deletes-allowed keys=" + doubted.size());
             doubted.forEach(
                     key -> work.delete(key, Publishing.nextTimestamp(work, work.lead, key)));

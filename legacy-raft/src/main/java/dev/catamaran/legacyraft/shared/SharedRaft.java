@@ -91,8 +91,8 @@ public final class SharedRaft {
             Fetches.onTold(work, told);
         } else if (event instanceof Event.MembersChanged changed) {
             work.changeMembers(changed.members());
-        } else if (event instanceof Event.DeletesAllowed) {
-            Quarantine.allow(work);
+        } else if (event instanceof Event.DeletesAllowed allowed) {
+            Quarantine.allow(work, allowed.most());
         } else {
             applyToLeader(work, event);
         }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** A member's whole state between two events. Never changes; made by {@link SharedRaft} alone. */
 public final class SharedState implements MemberState {
@@ -85,10 +84,7 @@ public final class SharedState implements MemberState {
 
     @Override
     public SortedSet<String> heldBack() {
-        if (work.lead != null) {
-            return Uniting.doubted(work, work.lead);
-        }
-        return work.heldBack == null ? new TreeSet<>() : new TreeSet<>(work.heldBack.keys());
+        return Quarantine.keys(work);
     }
 
     @Override

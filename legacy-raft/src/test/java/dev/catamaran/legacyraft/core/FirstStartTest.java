@@ -28,10 +28,28 @@ class FirstStartTest {
 
         pass(120, QUICK, SLOW);
         assertThat(state.held().position()).isEqualTo(Position.NONE);
-        assertThat(notes()).anyMatch(note -> note.contains("gathering-reads from=[" + SLOW + "]"));
+        assertThat(state.waitsFor()).startsWith("gathering-reads from=[" + SLOW + "]");
 
         sends(SLOW, List.of(datum(99)));
         assertThat(state.held().position()).isEqualTo(FIRST);
+        assertThat(state.held().datums().get(datum(99).key())).isPresent();
+        assertThat(state.waitsFor()).isEmpty();
+    }
+
+    /**
+     * It backs its files up and answers no beat; an empty leader cannot guess how many they are.
+     */
+    @Test
+    void twoEmptyMembersWaitForTheOneWhoseRecordsAreStillComing() {
+        leadWith(0);
+        sends(QUICK, List.of());
+
+        for (int part = 0; part < 20; part++) {
+            pass(3, QUICK);
+            step(new Event.InventoryComes(SLOW, 1));
+        }
+        sends(SLOW, List.of(datum(99)));
+
         assertThat(state.held().datums().get(datum(99).key())).isPresent();
     }
 

@@ -52,6 +52,9 @@ class RaftCoreTest {
         assertThat(step.state().leader()).isEmpty();
         assertThat(step.effects())
                 .contains(new Effect.Ended(7, new Outcome.NotNow("leadership ended")));
+        assertThat(step.state().peer().leaderDueMs())
+                .as("the others campaign first")
+                .isGreaterThan(THREE.leaderTimeoutMs() + THREE.randomMs());
     }
 
     @Test
@@ -196,13 +199,14 @@ class RaftCoreTest {
                         new Event.Fetched(1, List.of(datum)),
                         new Event.FetchFailed(1),
                         new Event.InventoryArrived(OTHER, 1, List.of()),
+                        new Event.InventoryComes(OTHER, 1),
                         new Event.InventoryFailed(OTHER, 1),
                         new Event.ChangeWanted(1, KEY, Optional.empty()),
                         new Event.ConfirmWanted(1, 1),
                         new Event.BeatRefused(OTHER, 1),
                         new Event.ServicesTold(OTHER, List.of()),
                         new Event.MembersChanged(List.of(OTHER)),
-                        new Event.DeletesAllowed(),
+                        new Event.DeletesAllowed(1),
                         Event.StoreRead.NOTHING,
                         new Event.LeadershipGivenUp("state-not-saved"),
                         new Event.EpochApplied(1));

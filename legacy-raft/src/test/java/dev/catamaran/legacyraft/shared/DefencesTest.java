@@ -118,7 +118,9 @@ class DefencesTest {
             assertThat(follower.did(Effect.Fetch.class)).isFalse();
         }
         assertThat(follower.state.heldBack()).hasSize(7);
-        follower.take(new Event.DeletesAllowed());
+        follower.take(new Event.DeletesAllowed(6));
+        assertThat(follower.state.heldBack()).as("more than the operator saw").hasSize(7);
+        follower.take(new Event.DeletesAllowed(7));
         assertThat(follower.state.held().datums().size()).isEqualTo(1);
     }
 

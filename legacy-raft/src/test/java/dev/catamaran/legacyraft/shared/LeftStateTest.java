@@ -84,7 +84,10 @@ class LeftStateTest {
             assertThat(now.heldBack()).hasSize(9);
             assertThat(now.held().datums().size()).isEqualTo(9 + made);
         }
-        now = now.step(new Event.DeletesAllowed()).next();
+        int seen = now.heldBack().size();
+        now = now.step(new Event.DeletesAllowed(seen - 1)).next();
+        assertThat(now.heldBack()).as("more than the operator saw").hasSize(seen);
+        now = now.step(new Event.DeletesAllowed(seen)).next();
         assertThat(now.heldBack()).isEmpty();
         assertThat(now.held().datums().size()).isEqualTo(81);
     }

@@ -123,7 +123,7 @@ class LivesTest {
     @Test
     void whenAnOperatorAllowsTheDeletesTheLeaderIsRight() {
         Member follower = afterALeaderThatLostMuch();
-        follower.take(new Event.DeletesAllowed());
+        follower.take(new Event.DeletesAllowed(follower.state.heldBack().size()));
         assertThat(addresses(follower)).containsExactly("10.1.1.9");
         assertThat(follower.get(Member.META + "s7")).isEmpty();
     }
@@ -208,7 +208,7 @@ class LivesTest {
         assertThat(leader.state.isServing()).isTrue();
         assertThat(leader.state.held().datums().size()).isEqualTo(10);
         assertThat(leader.state.heldBack()).hasSize(7);
-        leader.take(new Event.DeletesAllowed());
+        leader.take(new Event.DeletesAllowed(leader.state.heldBack().size()));
         assertThat(leader.state.held().datums().size()).isEqualTo(3);
     }
 
@@ -257,7 +257,7 @@ class LivesTest {
         assertThat(again.state.heldBack()).hasSize(10);
         assertThat(again.state.held().datums().size()).isEqualTo(100);
 
-        again.take(new Event.DeletesAllowed());
+        again.take(new Event.DeletesAllowed(again.state.heldBack().size()));
         assertThat(again.state.held().datums().size()).isEqualTo(91);
         assertThat(again.get(anew.key())).contains(anew);
         Member last = Member.of(again.state.held(), true, Defence.LEASE);

@@ -81,13 +81,18 @@ public final class DatumReads {
         return cause instanceof TooLongException;
     }
 
-    /** All datums that a member of ours has. */
-    CompletableFuture<List<Datum>> all(String member) {
-        return after(member, "", new ArrayList<>());
+    /**
+     * All datums that a member of ours has.
+     *
+     * @param comes is told of each part
+     */
+    CompletableFuture<List<Datum>> all(String member, Runnable comes) {
+        return after(member, "", new ArrayList<>(), comes);
     }
 
     /** Adds to {@code before}, which nobody else has until the last part has come. */
-    private CompletableFuture<List<Datum>> after(String member, String last, List<Datum> before) {
+    private CompletableFuture<List<Datum>> after(
+            String member, String last, List<Datum> before, Runnable comes) {
         String query = "?after=" + URLEncoder.encode(last, StandardCharsets.UTF_8);
         return get(member, INVENTORY + query)
                 .thenCompose(
@@ -104,8 +109,9 @@ public final class DatumReads {
                             }
                             String next = part.get(part.size() - 1).key();
                             before.addAll(part);
+                            comes.run();
                             return next.compareTo(last) > 0
-                                    ? after(member, next, before)
+                                    ? after(member, next, before, comes)
                                     : failed(member + " goes on after " + last + " with " + next);
                         });
     }

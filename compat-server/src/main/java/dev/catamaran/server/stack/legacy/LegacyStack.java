@@ -309,9 +309,9 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         return besideReal.repairs();
     }
 
-    /** An operator wants deleted what a leader's beats do not list any more. */
-    public void allowDeletes() {
-        loop.post(new Event.DeletesAllowed());
+    /** An operator wants what is held back deleted, unless it has become more than that. */
+    public void allowDeletes(int most) {
+        loop.post(new Event.DeletesAllowed(most));
     }
 
     /** A candidate's vote, from another member. */

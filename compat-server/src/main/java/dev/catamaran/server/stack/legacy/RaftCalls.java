@@ -31,9 +31,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes 1.x calls of the core's messages, and events of their answers. */
 final class RaftCalls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftCalls.class);
 
     static final String BASE = "/nacos/v1/ns/raft";
 
@@ -70,6 +74,9 @@ final class RaftCalls {
 
     /** Inventories that are being read. */
     private final Set<Effect.FetchInventory> inventories = ConcurrentHashMap.newKeySet();
+
+    /** By member, why its inventory did not come the last time. */
+    private final Map<String, String> inventoryFailures = new ConcurrentHashMap<>();
 
     /** The last beat and its body: it goes to all members alike. Loop thread only. */
     private @Nullable Beat lastBeat;
@@ -237,16 +244,34 @@ final class RaftCalls {
             return;
         }
         String member = wanted.member();
-        reads.all(member)
+        reads.all(member, () -> events.accept(new Event.InventoryComes(member, wanted.ballot())))
                 .whenComplete(
                         (datums, failure) -> {
                             inventories.remove(wanted);
+                            tell(member, failure);
                             events.accept(
                                     failure == null
                                             ? new Event.InventoryArrived(
                                                     member, wanted.ballot(), datums)
                                             : new Event.InventoryFailed(member, wanted.ballot()));
                         });
+    }
+
+    /** The core asks again and again; why that is in vain is said once. */
+    private void tell(String member, @Nullable Throwable failure) {
+        if (failure == null) {
+            inventoryFailures.remove(member);
+            return;
+        }
+        String because = String.valueOf(failure.getCause() == null ? failure : failure.getCause());
+        if (!because.equals(inventoryFailures.put(member, because))) {
+            LOG.warn(
+                    "inventory-failed member={} because=\"{}\" advice=it is asked again. Writes"
+                        + " wait for as long as a member of ours answers beats but does not give"
+                        + " its files: see its log, and whether it plans with this member",
+                    member,
+                    because);
+        }
     }
 
     /** No answer is no event: who asked asks again. */

@@ -26,6 +26,9 @@ final class StackDetail {
         if (state.leader().isEmpty() && loop.heldBack().isPresent()) {
             return "does not campaign: " + loop.heldBack().get();
         }
+        if (!state.waitsFor().isEmpty()) {
+            return state.waitsFor();
+        }
         if (!table.loaded()) {
             return "began without records and answers no reads until it has those of its leader";
         }

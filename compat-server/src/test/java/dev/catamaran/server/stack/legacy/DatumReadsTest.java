@@ -80,20 +80,22 @@ class DatumReadsTest {
     @Test
     void anInventoryComesInPartsAndWhole() {
         DatumReads reads = reads(12, 2 << 20);
-        assertThat(reads.all(MEMBER).join()).isEqualTo(datums.values());
+        AtomicInteger parts = new AtomicInteger();
+        assertThat(reads.all(MEMBER, parts::incrementAndGet).join()).isEqualTo(datums.values());
+        assertThat(parts).as("each part is a sign of life").hasValueGreaterThan(1);
         assertThat(calls.get()).isGreaterThan(3);
     }
 
     @Test
     void aMemberWithoutDatumsHasAnEmptyInventory() {
-        assertThat(reads(0, 0).all(MEMBER).join()).isEmpty();
+        assertThat(reads(0, 0).all(MEMBER, () -> {}).join()).isEmpty();
     }
 
     /** Each part goes on after the last one, and there is always another. */
     @Test
     void anInventoryWithoutAnEndIsRefused() {
         endless = true;
-        assertThatThrownBy(() -> reads(0, 0).all(MEMBER).join())
+        assertThatThrownBy(() -> reads(0, 0).all(MEMBER, () -> {}).join())
                 .hasMessageContaining("more than 500000 keys");
     }
 
