@@ -131,6 +131,42 @@ class DamagedCopyIT {
         awaitEverywhere(7);
     }
 
+    @Test
+    void aRecordThatOnlyOneMemberHasInTheSecondaryGoesWhenItIsRegisteredAndDeregistered()
+            throws Exception {
+        String extra = INSTANCE + "?serviceName=kept&ip=10.0.0.2&port=80&ephemeral=false";
+        mirrored("POST", extra);
+        Path old = folder.resolve("old");
+        copyFiles(snapshotOfOdd(), Files.createDirectory(old));
+        mirrored("DELETE", extra);
+        Path newest = snapshotOfOdd();
+        odd.kill();
+        putInPlace(old, newest);
+        startOdd();
+        awaitRefusal("JRAFT");
+
+        mirrored("POST", extra);
+        mirrored("DELETE", extra);
+
+        cluster.climb(fleet.addresses(), Phase.JRAFT);
+        assertThat(send("GET", odd.address(), INSTANCE + "/list?serviceName=kept", ""))
+                .contains("10.0.0.1")
+                .doesNotContain("10.0.0.2");
+    }
+
+    /** A call, and what it comes to in both stacks of all members. */
+    private void mirrored(String method, String call) {
+        await("an acknowledged call")
+                .atMost(SOON)
+                .until(() -> send(method, sound, call, "").equals("ok"));
+        for (String member : fleet.addresses()) {
+            await("equal stacks at " + member)
+                    .atMost(SOON)
+                    .during(Duration.ofSeconds(1))
+                    .until(() -> cluster.statusOf(member).equal());
+        }
+    }
+
     /** The records of one snapshot under the index of another: the log says nothing is missing. */
     private static void putInPlace(Path old, Path newest) throws IOException {
         String meta = newest.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();

@@ -152,7 +152,7 @@ final class MirrorGuards {
         return first(
                 Rule.MEMBERS_DIFFER,
                 mirror.doubts().copies(),
-                "its copy is not that of most members: ",
+                "its copy is not that of other members: ",
                 "repair it as copy-differs says; the next comparison shows that");
     }
 

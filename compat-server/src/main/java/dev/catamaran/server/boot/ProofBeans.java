@@ -93,12 +93,7 @@ class ProofBeans {
     CopiesCheck copiesCheck(
             MemberRoster roster, TransitionGroup group, CopyDesk own, HttpMemberClient client) {
         return new CopiesCheck(
-                roster,
-                group::isLeader,
-                group::giveUpLeadership,
-                own,
-                client,
-                System::currentTimeMillis);
+                roster, group::isLeader, group::handOver, own, client, System::currentTimeMillis);
     }
 
     @Bean

@@ -100,8 +100,7 @@ class TransitionBeans {
     @Bean
     EvidenceSource evidenceSource(
             MemberRoster roster, Mirror mirror, TransitionWatch watch, CopiesCheck copies) {
-        return new EvidenceSource(
-                roster, mirror, watch, () -> copies.report().doubts(), Clockwork.MACHINE);
+        return new EvidenceSource(roster, mirror, watch, copies::doubts, Clockwork.MACHINE);
     }
 
     @Bean

@@ -20,7 +20,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/catamaran/v1")
 final class ProofController {
 
-    private static final int MAX_QUESTION_BYTES = 4_096;
     private static final byte[] NO_BODY = {};
 
     private final ProofDesk proofs;
@@ -54,7 +53,7 @@ final class ProofController {
     /** The digests of this member's services, where they differ from those in the question. */
     @PostMapping("/internal/copy")
     ResponseEntity<String> digests(HttpServletRequest request) throws IOException {
-        return copies.answer(request.getInputStream().readNBytes(MAX_QUESTION_BYTES))
+        return copies.answer(request.getInputStream().readNBytes(CopyDesk.MAX_QUESTION_BYTES))
                 .map(answer -> json(OpsAnswer.OK, answer))
                 .orElseGet(() -> json(OpsAnswer.NOT_NOW, "{}"));
     }

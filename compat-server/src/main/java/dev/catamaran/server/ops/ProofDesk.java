@@ -140,20 +140,31 @@ public final class ProofDesk {
 
     private ObjectNode differs(Copies.Place place, long sinceMs, CopiesCheck.Report report) {
         String record = report.records().getOrDefault(place, "a record");
-        boolean primary = watch.view().upgrade().primary().equals(Optional.of(place.stack()));
+        String what =
+                "its copy of %s of %s in the %s stack is another one than "
+                        .formatted(record, place.service(), StatusReport.name(place.stack()));
         ObjectNode reason =
-                reason(
-                        "copy-differs",
-                        place.member(),
-                        "its copy of %s of %s in the %s stack is another one than most members have"
-                                .formatted(
-                                        record, place.service(), StatusReport.name(place.stack())),
-                        primary
-                                ? "repair the copy as"
-                                        + " docs/reference/decisions.md says under copy-differs"
-                                : "order a resync of the service");
+                report.isOutvoted(place)
+                        ? reason(
+                                "copy-differs",
+                                place.member(),
+                                what + "most members have",
+                                repair(place))
+                        : reason(
+                                "copy-differs",
+                                place.member(),
+                                what + "others have; no majority says which one is right",
+                                "remove nothing yet: start the members that are down, or compare"
+                                        + " the lists of all and register what is right");
         reason.put("since", at(OptionalLong.of(sinceMs)));
         return reason;
+    }
+
+    private String repair(Copies.Place place) {
+        return watch.view().upgrade().primary().equals(Optional.of(place.stack()))
+                ? "repair the copy as docs/reference/decisions.md says under copy-differs"
+                : "order a resync of the service; a record that only this member has is registered,"
+                        + " and deregistered once the stacks are equal";
     }
 
     private static ObjectNode reason(String rule, String member, String evidence, String change) {

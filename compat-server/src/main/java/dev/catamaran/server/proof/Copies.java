@@ -154,11 +154,26 @@ public record Copies(OptionalLong lookedAtMs, List<String> members, Lasting<Plac
         return copy.getOrDefault(service, NONE);
     }
 
-    /** Whether a member differs for good while most of those compared do not. */
-    boolean isOddAmongSound(String member) {
+    /**
+     * Whether more than half of all members hold that service alike. If not, the members differ and
+     * nothing says which of them is right.
+     *
+     * @param planned how many members there are, compared or not
+     */
+    public boolean isOutvoted(Place place, int planned) {
+        long odd =
+                members.stream()
+                        .map(member -> new Place(member, place.stack(), place.service()))
+                        .filter(other -> differing.seen().containsKey(other))
+                        .count();
+        return 2 * (members.size() - odd) > planned;
+    }
+
+    /** Those compared that differ nowhere for good, sorted. */
+    List<String> sound() {
         Set<String> odd = new TreeSet<>();
         counting().keySet().forEach(place -> odd.add(place.member()));
-        return odd.contains(member) && 2 * odd.size() < members.size();
+        return members.stream().filter(member -> !odd.contains(member)).toList();
     }
 
     /** Where members differ for good, with when that was first seen. */

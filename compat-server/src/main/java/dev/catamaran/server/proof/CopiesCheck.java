@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +42,9 @@ public final class CopiesCheck {
     /** Path on which members ask each other. */
     public static final String PATH = "/catamaran/v1/internal/copy";
 
+    /** Why an odd member does not lead. */
+    static final String ODD = "its copy is not that of most members, see copy-differs";
+
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int OK = 200;
     private static final byte[] NO_BODY = {};
@@ -51,12 +54,15 @@ public final class CopiesCheck {
 
     private final MemberDirectory members;
     private final BooleanSupplier decides;
-    private final Consumer<String> stepAside;
+    private final BiConsumer<String, String> stepAside;
     private final CopyDesk own;
     private final MemberClient client;
     private final LongSupplier wallMs;
 
     private volatile Report report = Report.NONE;
+
+    /** Looks since this member decides. Touched by one look at a time. */
+    private long looks;
 
     /** Touched by one look at a time. */
     private Copies byDigests = Copies.UNSEEN;
@@ -70,15 +76,17 @@ public final class CopiesCheck {
      * What is known of all members' copies.
      *
      * @param copies who differs
+     * @param planned how many members there are, compared or not
      * @param records the first record that differs, by place, where it was looked for
      * @param wayBack what each member knows of its way back; empty outside of JRAFT
      */
     public record Report(
             Copies copies,
+            int planned,
             SortedMap<Place, String> records,
             SortedMap<String, WayBack.Word> wayBack) {
 
-        static final Report NONE = new Report(Copies.UNSEEN, new TreeMap<>(), new TreeMap<>());
+        static final Report NONE = new Report(Copies.UNSEEN, 0, new TreeMap<>(), new TreeMap<>());
 
         public Report {
             requireNonNull(copies, "copies is null");
@@ -86,20 +94,34 @@ public final class CopiesCheck {
             wayBack = Collections.unmodifiableSortedMap(new TreeMap<>(wayBack));
         }
 
+        /** Whether a majority says that it is wrong there; see {@link Copies#isOutvoted}. */
+        public boolean isOutvoted(Place place) {
+            return copies.isOutvoted(place, planned);
+        }
+
         /** What of it stands in the way of a switch, in the words of the judge. */
-        public Doubts doubts() {
+        Doubts doubts() {
             return new Doubts(
-                    copies.counting().keySet().stream().map(Report::doubt).toList(),
+                    copies.counting().keySet().stream().map(this::doubt).toList(),
                     wayBack.entrySet().stream()
                             .filter(home -> !home.getValue().trouble().isEmpty())
                             .map(home -> new Doubt(home.getKey(), home.getValue().trouble()))
                             .toList());
         }
 
-        private static Doubt doubt(Place place) {
+        private Doubt doubt(Place place) {
+            String where = place.service() + " in the " + CopyForm.word(place.stack()) + " stack";
             return new Doubt(
                     place.member(),
-                    place.service() + " in the " + CopyForm.word(place.stack()) + " stack");
+                    isOutvoted(place) ? where : where + "; no majority says which one is right");
+        }
+
+        private List<String> oddInLegacy() {
+            return copies.counting().keySet().stream()
+                    .filter(place -> place.stack() == Stack.LEGACY && isOutvoted(place))
+                    .map(Place::member)
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -108,7 +130,7 @@ public final class CopiesCheck {
      *
      * @param members who is in the cluster
      * @param decides whether this member leads the transition group
-     * @param stepAside lets another member lead it, for the reason given
+     * @param stepAside lets the member of an address lead it, for a reason
      * @param own this member's copies
      * @param client reaches the others
      * @param wallMs what the clock on the wall says, in epoch milliseconds
@@ -116,7 +138,7 @@ public final class CopiesCheck {
     public CopiesCheck(
             MemberDirectory members,
             BooleanSupplier decides,
-            Consumer<String> stepAside,
+            BiConsumer<String, String> stepAside,
             CopyDesk own,
             MemberClient client,
             LongSupplier wallMs) {
@@ -133,17 +155,24 @@ public final class CopiesCheck {
         return report;
     }
 
+    /** What stands in the way of a switch; until this member is sure, what its predecessor told. */
+    public Doubts doubts() {
+        return own.told();
+    }
+
     /** Asks everybody once, and waits for the answers. */
     public void look() {
         if (!decides.getAsBoolean()) {
             report = Report.NONE;
+            looks = 0;
             byDigests = Copies.UNSEEN;
             busy = new BusyServices();
             return;
         }
         silent.clear();
+        Findings told = new Findings(own.told(), List.of());
         Map<Stack, RegistryTable> tables = own.tables();
-        SortedMap<String, CopyForm.Answer> answers = ask(tables);
+        SortedMap<String, CopyForm.Answer> answers = ask(tables, told);
         Map<Stack, Map<ServiceKey, String>> here = new EnumMap<>(Stack.class);
         for (Map.Entry<Stack, RegistryTable> one : tables.entrySet()) {
             boolean alike =
@@ -167,8 +196,25 @@ public final class CopiesCheck {
         byDigests = byDigests.next(digests, members.self(), wallMs.getAsLong());
         report = withRecords(wayBack);
         tell(before, report.copies());
-        if (report.copies().isOddAmongSound(members.self())) {
-            stepAside.accept("its copy is not that of most members, see copy-differs");
+        looks++;
+        act(tables, told);
+    }
+
+    /** Lets all know what was found, before anybody else decides. */
+    private void act(Map<Stack, RegistryTable> tables, Findings told) {
+        Doubts doubts = report.doubts();
+        boolean unsure = looks < Lasting.LOOKS && !report.copies().differing().seen().isEmpty();
+        Findings found =
+                new Findings(
+                        unsure ? new Doubts(told.doubts().copies(), doubts.homes()) : doubts,
+                        report.oddInLegacy());
+        own.hear(found.doubts(), found.oddInLegacy().contains(members.self()));
+        if (!found.equals(told)) {
+            ask(tables, found);
+        }
+        List<String> sound = report.copies().sound();
+        if (!sound.contains(members.self()) && 2 * sound.size() > report.planned()) {
+            stepAside.accept(sound.get(0), ODD);
         }
     }
 
@@ -188,18 +234,20 @@ public final class CopiesCheck {
                         });
         return new Report(
                 new Copies(byDigests.lookedAtMs(), byDigests.members(), new Lasting<>(seen)),
+                members.planned().size(),
                 records,
                 wayBack);
     }
 
-    private SortedMap<String, CopyForm.Answer> ask(Map<Stack, RegistryTable> tables) {
+    private SortedMap<String, CopyForm.Answer> ask(
+            Map<Stack, RegistryTable> tables, Findings found) {
         Map<Stack, String> mine = new EnumMap<>(Stack.class);
         tables.forEach((stack, table) -> mine.put(stack, table.digest().hex()));
-        byte[] question = CopyForm.question(mine);
         Map<String, CompletableFuture<Optional<CopyForm.Answer>>> asked = new TreeMap<>();
         for (MemberInfo member : members.members()) {
             boolean ours = member.kind() == MemberInfo.Kind.CATAMARAN;
             if (!member.self() && ours && member.reachable().orElse(false)) {
+                byte[] question = CopyForm.question(mine, found, member.address());
                 asked.put(member.address(), ask(member.address(), question));
             }
         }

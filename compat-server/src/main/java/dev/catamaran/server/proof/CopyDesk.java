@@ -2,6 +2,7 @@ package dev.catamaran.server.proof;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.Digest;
@@ -17,8 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Tells other members of this one's copies; reads published values only. */
+/** Tells other members of this one's copies, and keeps what the deciding one has found. */
 public final class CopyDesk {
+
+    /** No question is longer. */
+    public static final int MAX_QUESTION_BYTES = 64 << 10;
 
     private static final int DIGITS = 16;
 
@@ -26,6 +30,8 @@ public final class CopyDesk {
     private final Map<Stack, RegistryStack> stacks;
     private final WayBackCheck wayBack;
     private final LongSupplier wallMs;
+
+    private volatile Doubts told = Doubts.NONE;
 
     /**
      * A desk.
@@ -64,6 +70,24 @@ public final class CopyDesk {
         return digests;
     }
 
+    /**
+     * Takes what the deciding member has found. A leader of the legacy raft sends its own list of a
+     * service whole with each change: were it the odd one, a single write would make it that of
+     * all.
+     */
+    void hear(Doubts doubts, boolean oddInLegacy) {
+        told = doubts;
+        if (oddInLegacy) {
+            requireNonNull(stacks.get(Stack.LEGACY), "no such stack")
+                    .giveUpLeadership(CopiesCheck.ODD);
+        }
+    }
+
+    /** The doubts of the last deciding member that was heard, which may be this one. */
+    Doubts told() {
+        return told;
+    }
+
     Optional<WayBack.Word> wayBack() {
         return wayBack.known().map(known -> known.word(wallMs.getAsLong()));
     }
@@ -73,11 +97,13 @@ public final class CopyDesk {
      * it cannot read is missing in its digests, as it is for its clients.
      */
     public Optional<String> answer(byte[] question) {
+        CopyForm.Question heard = CopyForm.readQuestion(question);
+        hear(heard.doubts(), heard.oddInLegacy());
         TransitionView view = watch.view();
         if (!view.mayWrite()) {
             return Optional.empty();
         }
-        Map<Stack, String> asked = CopyForm.readQuestion(question);
+        Map<Stack, String> asked = heard.digests();
         Map<Stack, Map<ServiceKey, String>> differing = new EnumMap<>(Stack.class);
         tables().forEach(
                         (id, table) -> {

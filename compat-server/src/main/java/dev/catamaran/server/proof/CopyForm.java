@@ -1,5 +1,7 @@
 package dev.catamaran.server.proof;
 
+import dev.catamaran.judgement.Doubts;
+import dev.catamaran.judgement.Doubts.Doubt;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What members tell each other of their copies, as JSON. */
@@ -27,7 +30,26 @@ final class CopyForm {
     /** A service with more records is named, and not what in it differs. */
     private static final int MOST_RECORDS = 20_000;
 
+    /** Of each kind in a question: one is enough to bar a switch. */
+    private static final int MOST_DOUBTS = 5;
+
+    /** Of a doubt; so a question stays below {@link CopyDesk#MAX_QUESTION_BYTES}. */
+    private static final int MOST_LETTERS = 500;
+
     private CopyForm() {}
+
+    /**
+     * What the deciding member asks.
+     *
+     * @param digests of its own copies; empty texts for those that it does not name
+     * @param doubts the first that it has
+     * @param oddInLegacy whether a majority holds another legacy copy than the one who is asked
+     */
+    record Question(Map<Stack, String> digests, Doubts doubts, boolean oddInLegacy) {
+        Question {
+            digests = Map.copyOf(digests);
+        }
+    }
 
     /**
      * A member's answer.
@@ -46,21 +68,51 @@ final class CopyForm {
         return stack.name().toLowerCase(Locale.ROOT);
     }
 
-    /** A question: the digests of whoever asks. */
-    static byte[] question(Map<Stack, String> digests) {
+    /**
+     * A question: the digests of whoever asks, and what it has found.
+     *
+     * @param member who is asked
+     */
+    static byte[] question(Map<Stack, String> digests, Findings found, String member) {
         ObjectNode node = JSON.createObjectNode();
         digests.forEach((stack, digest) -> node.put(word(stack), digest));
+        write(found.doubts().copies(), node.putArray("copies"));
+        write(found.doubts().homes(), node.putArray("homes"));
+        node.put("oddInLegacy", found.oddInLegacy().contains(member));
         return JSON.writeValueAsBytes(node);
     }
 
-    /** The digests in a question; empty for those that it does not name. */
-    static Map<Stack, String> readQuestion(byte[] body) {
+    private static void write(List<Doubt> doubts, ArrayNode into) {
+        for (Doubt doubt : doubts.subList(0, Math.min(MOST_DOUBTS, doubts.size()))) {
+            String what = doubt.what();
+            into.addObject()
+                    .put("member", doubt.member())
+                    .put("what", what.substring(0, Math.min(MOST_LETTERS, what.length())));
+        }
+    }
+
+    /** Reads a question; what is none names no digest and no doubt. */
+    static Question readQuestion(byte[] body) {
         Map<Stack, String> digests = new EnumMap<>(Stack.class);
         JsonNode node = read(body);
         for (Stack stack : Stack.values()) {
             digests.put(stack, node.path(word(stack)).asString(""));
         }
-        return digests;
+        return new Question(
+                digests,
+                new Doubts(doubts(node.path("copies")), doubts(node.path("homes"))),
+                node.path("oddInLegacy").asBoolean(false));
+    }
+
+    private static List<Doubt> doubts(JsonNode list) {
+        return list.valueStream()
+                .limit(MOST_DOUBTS)
+                .map(
+                        one ->
+                                new Doubt(
+                                        one.path("member").asString(""),
+                                        one.path("what").asString("")))
+                .toList();
     }
 
     static String write(Answer answer) {

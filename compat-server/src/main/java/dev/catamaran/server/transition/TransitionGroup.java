@@ -51,6 +51,9 @@ public interface TransitionGroup {
      */
     void giveUpLeadership(String because);
 
+    /** The same, to the member of this address. */
+    void handOver(String member, String because);
+
     /** Calls {@code listener} after each applied entry, in order, on one thread. */
     void onApplied(Consumer<TransitionState> listener);
 }

@@ -2,6 +2,7 @@ package dev.catamaran.server.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
@@ -48,7 +49,7 @@ class CopiesCheckTest {
     private long bytes;
     private boolean silentOnRecords;
     private int unanswered;
-    private CopiesCheck check = check(A);
+    private CopiesCheck check = first();
 
     private record Member(MemoryStack legacy, MemoryStack jraft, CopyDesk desk) {}
 
@@ -107,7 +108,60 @@ class CopiesCheckTest {
 
         look(1);
 
-        assertThat(steppedAside).singleElement().asString().contains("copy-differs");
+        assertThat(steppedAside).singleElement().asString().contains(B, "copy-differs");
+        assertThat(member(A).legacy().givenUp()).hasSize(1);
+    }
+
+    @Test
+    void whoseLegacyCopyIsOddIsToldNotToLeadTheLegacyRaft() {
+        member(C).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS - 1);
+        assertThat(member(C).legacy().givenUp()).isEmpty();
+
+        look(1);
+
+        assertThat(member(C).legacy().givenUp()).hasSize(1);
+        assertThat(member(A).legacy().givenUp()).isEmpty();
+        assertThat(member(B).legacy().givenUp()).isEmpty();
+    }
+
+    @Test
+    void inATieNobodyIsSaidToBeWrongAndNoSwitchIsMade() {
+        members.remove(C);
+        member(A).legacy().put(put("orders", 80, 7));
+
+        look(Lasting.LOOKS);
+
+        assertThat(check.doubts().copies()).singleElement().asString().contains("no majority");
+        assertThat(member(B).legacy().givenUp()).isEmpty();
+        assertThat(steppedAside).isEmpty();
+    }
+
+    @Test
+    void theNextDecidingMemberKeepsTheDoubtsUntilItIsSureItself() {
+        member(A).jraft().put(put("orders", 81, 1));
+        look(Lasting.LOOKS);
+        Doubts found = check.doubts();
+        assertThat(found.copies()).hasSize(1);
+
+        check = check(B);
+        for (int look = 0; look <= Lasting.LOOKS; look++) {
+            assertThat(check.doubts()).as("after %d looks", look).isEqualTo(found);
+            look(1);
+        }
+    }
+
+    @Test
+    void doubtsThatWereToldEndWithTheFirstLookThatFindsAllAlike() {
+        member(C).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS);
+        member(C).legacy().put(put("orders", 80, 1));
+
+        check = check(B);
+        look(1);
+
+        assertThat(check.doubts()).isEqualTo(Doubts.NONE);
+        assertThat(check(A).doubts()).isEqualTo(Doubts.NONE);
     }
 
     @Test
@@ -118,7 +172,7 @@ class CopiesCheckTest {
         look(Lasting.LOOKS);
 
         assertThat(check.report().copies().counting()).hasSize(2);
-        assertThat(steppedAside).as("each change of leader would forget the finding").isEmpty();
+        assertThat(steppedAside).as("the lead would go round").isEmpty();
     }
 
     @Test
@@ -205,7 +259,7 @@ class CopiesCheckTest {
         return Optional.ofNullable(members.get(address)).orElseThrow();
     }
 
-    private CopiesCheck check(String self) {
+    private CopiesCheck first() {
         for (String address : List.of(A, B, C)) {
             MemoryStack legacy = new MemoryStack(Stack.LEGACY);
             MemoryStack jraft = new MemoryStack(Stack.JRAFT);
@@ -215,10 +269,14 @@ class CopiesCheckTest {
                     address,
                     new Member(legacy, jraft, new CopyDesk(watch, stacks, wayBack, nowMs::get)));
         }
+        return check(A);
+    }
+
+    private CopiesCheck check(String self) {
         return new CopiesCheck(
                 new AllUp(self),
                 decides::get,
-                steppedAside::add,
+                (to, because) -> steppedAside.add(to + ": " + because),
                 member(self).desk(),
                 new InMemory(),
                 nowMs::get);

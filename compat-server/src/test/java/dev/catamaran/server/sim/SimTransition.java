@@ -85,6 +85,11 @@ final class SimTransition implements TransitionGroup {
     }
 
     @Override
+    public void handOver(String member, String because) {
+        giveUpLeadership(because);
+    }
+
+    @Override
     public void giveUpLeadership(String because) {
         raft.giveUp(process);
     }

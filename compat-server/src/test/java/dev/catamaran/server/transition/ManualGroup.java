@@ -44,6 +44,11 @@ public final class ManualGroup implements TransitionGroup {
     }
 
     @Override
+    public void handOver(String member, String because) {
+        giveUpLeadership(because);
+    }
+
+    @Override
     public void giveUpLeadership(String because) {
         leading = false;
     }

@@ -90,6 +90,11 @@ final class JRaftTransitionGroup implements TransitionGroup {
     }
 
     @Override
+    public void handOver(String member, String because) {
+        group.handOver(PeerAddresses.peer(member), because);
+    }
+
+    @Override
     public void onApplied(Consumer<TransitionState> listener) {
         state.onApplied(requireNonNull(listener, "listener is null"));
     }

@@ -136,11 +136,16 @@ final class RaftGroup implements Gatekeeper.Led {
 
     /** Asks the member that is furthest to lead instead of this one. */
     void giveUpLeadership(String because) {
+        handOver(PeerId.ANY_PEER, because);
+    }
+
+    /** Asks that member to lead instead of this one. */
+    void handOver(PeerId to, String because) {
         Node current = node;
         if (current == null || leaderTerm().isEmpty()) {
             return;
         }
-        Status asked = current.transferLeadershipTo(PeerId.ANY_PEER);
+        Status asked = current.transferLeadershipTo(to);
         if (asked.isOk()) {
             LOG.info("leadership-given-up group={} because=\"{}\"", name, because);
         }

@@ -65,6 +65,27 @@ class JRaftTransitionGroupTest {
     }
 
     @Test
+    void theLeadGoesToTheMemberThatIsNamed() throws Exception {
+        try (ThreeMembers members = ThreeMembers.started(root, watch)) {
+            members.awaitReady();
+            for (JRaftServer next : members.all()) {
+                await().atMost(ThreeMembers.SOON)
+                        .until(
+                                () -> {
+                                    members.all()
+                                            .forEach(
+                                                    any ->
+                                                            any.transition()
+                                                                    .handOver(
+                                                                            members.addressOf(next),
+                                                                            "test"));
+                                    return next.transition().isLeader();
+                                });
+            }
+        }
+    }
+
+    @Test
     void aLeaderThatGivesUpIsFollowedByAnotherInEveryGroup() throws Exception {
         try (ThreeMembers members = ThreeMembers.started(root, watch)) {
             members.awaitReady();
