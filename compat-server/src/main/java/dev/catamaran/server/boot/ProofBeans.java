@@ -3,6 +3,7 @@ package dev.catamaran.server.boot;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.meter.FenceMeter;
@@ -18,6 +19,7 @@ import dev.catamaran.server.proof.CopyDesk;
 import dev.catamaran.server.proof.ProofMeter;
 import dev.catamaran.server.proof.Rounds;
 import dev.catamaran.server.proof.WayBackCheck;
+import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.transition.AuditTrail;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionWatch;
@@ -85,8 +87,16 @@ class ProofBeans {
     }
 
     @Bean
-    CopyDesk copyDesk(TransitionWatch watch, Stacks stacks, WayBackCheck wayBack) {
-        return new CopyDesk(watch, stacks.byId(), wayBack, System::currentTimeMillis);
+    CopyDesk copyDesk(
+            TransitionWatch watch, Stacks stacks, LegacyStack legacy, WayBackCheck wayBack) {
+        Runnable stepDown =
+                () -> {
+                    // until a leader serves, copies differ because it has not united them yet
+                    if (legacy.state().filter(MemberState::isServing).isPresent()) {
+                        legacy.giveUpLeadership(CopiesCheck.ODD);
+                    }
+                };
+        return new CopyDesk(watch, stacks.byId(), wayBack, stepDown, System::currentTimeMillis);
     }
 
     @Bean

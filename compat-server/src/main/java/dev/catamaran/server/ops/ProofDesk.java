@@ -144,7 +144,7 @@ public final class ProofDesk {
                 "its copy of %s of %s in the %s stack is another one than "
                         .formatted(record, place.service(), StatusReport.name(place.stack()));
         ObjectNode reason =
-                report.isOutvoted(place)
+                report.outvoted().contains(place)
                         ? reason(
                                 "copy-differs",
                                 place.member(),

@@ -39,8 +39,13 @@ final class BusyServices {
         }
     }
 
-    /** The first record that has come to stay different, and when it was first seen. */
-    record Found(String record, long sinceMs) {}
+    /**
+     * The first record that has come to stay different.
+     *
+     * @param sinceMs when it was first seen, in epoch milliseconds
+     * @param alike the most members that hold one and the same of it
+     */
+    record Found(String record, long sinceMs, int alike) {}
 
     /**
      * One more look.
@@ -55,9 +60,9 @@ final class BusyServices {
         Map<Place, Lasting<Odd>> next = new HashMap<>();
         Map<Place, Found> found = new TreeMap<>();
         for (Place service : turn(busy)) {
+            Map<String, SortedMap<String, String>> copies = ask.apply(service);
             Lasting<Odd> now =
-                    followed.getOrDefault(service, Lasting.nothing())
-                            .next(odd(ask.apply(service)), nowMs);
+                    followed.getOrDefault(service, Lasting.nothing()).next(odd(copies), nowMs);
             boolean stands = now.seen().values().stream().anyMatch(one -> one.looks() > 1);
             if (stands || !followed.containsKey(service)) {
                 next.put(service, now);
@@ -67,7 +72,10 @@ final class BusyServices {
                             (odd, sinceMs) ->
                                     found.putIfAbsent(
                                             at(odd.member(), service),
-                                            new Found(odd.record(), sinceMs)));
+                                            new Found(
+                                                    odd.record(),
+                                                    sinceMs,
+                                                    alike(copies, odd.record()))));
         }
         followed = next;
         return found;
@@ -95,14 +103,22 @@ final class BusyServices {
         return new Place(member, place.stack(), place.service());
     }
 
+    private static List<String> held(Map<String, SortedMap<String, String>> copies, String name) {
+        return copies.values().stream().map(copy -> copy.getOrDefault(name, "")).toList();
+    }
+
+    private static int alike(Map<String, SortedMap<String, String>> copies, String name) {
+        List<String> all = held(copies, name);
+        return all.stream().mapToInt(one -> Collections.frequency(all, one)).max().orElse(0);
+    }
+
     /** Who holds a record otherwise than more than half do, with what both hold. */
     private static Map<Odd, String> odd(Map<String, SortedMap<String, String>> copies) {
         Set<String> names = new TreeSet<>();
         copies.values().forEach(copy -> names.addAll(copy.keySet()));
         Map<Odd, String> odd = new HashMap<>();
         for (String name : names) {
-            List<String> all =
-                    copies.values().stream().map(copy -> copy.getOrDefault(name, "")).toList();
+            List<String> all = held(copies, name);
             Optional<String> most =
                     all.stream()
                             .filter(one -> 2 * Collections.frequency(all, one) > all.size())

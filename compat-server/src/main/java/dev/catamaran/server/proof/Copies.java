@@ -155,18 +155,25 @@ public record Copies(OptionalLong lookedAtMs, List<String> members, Lasting<Plac
     }
 
     /**
-     * Whether more than half of all members hold that service alike. If not, the members differ and
-     * nothing says which of them is right.
+     * Whether more than half of all members hold the service of a place alike. If not, nothing says
+     * who is right.
      *
      * @param planned how many members there are, compared or not
      */
-    public boolean isOutvoted(Place place, int planned) {
+    boolean hasMajority(Place place, int planned) {
         long odd =
                 members.stream()
                         .map(member -> new Place(member, place.stack(), place.service()))
                         .filter(other -> differing.seen().containsKey(other))
                         .count();
         return 2 * (members.size() - odd) > planned;
+    }
+
+    /** Whether the member of a place was compared, and is one of such a majority. */
+    boolean isWithMost(Place place, int planned) {
+        return members.contains(place.member())
+                && !differing.seen().containsKey(place)
+                && hasMajority(place, planned);
     }
 
     /** Those compared that differ nowhere for good, sorted. */

@@ -3,7 +3,6 @@ package dev.catamaran.server.proof;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Doubts;
-import dev.catamaran.judgement.Doubts.Doubt;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceKey;
@@ -14,6 +13,7 @@ import dev.catamaran.server.proof.Copies.Place;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -43,7 +43,7 @@ public final class CopiesCheck {
     public static final String PATH = "/catamaran/v1/internal/copy";
 
     /** Why an odd member does not lead. */
-    static final String ODD = "its copy is not that of most members, see copy-differs";
+    public static final String ODD = "its copy is not that of most members, see copy-differs";
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int OK = 200;
@@ -61,9 +61,6 @@ public final class CopiesCheck {
 
     private volatile Report report = Report.NONE;
 
-    /** Looks since this member decides. Touched by one look at a time. */
-    private long looks;
-
     /** Touched by one look at a time. */
     private Copies byDigests = Copies.UNSEEN;
 
@@ -77,51 +74,25 @@ public final class CopiesCheck {
      *
      * @param copies who differs
      * @param planned how many members there are, compared or not
+     * @param outvoted those places of it where a majority of them holds something else
      * @param records the first record that differs, by place, where it was looked for
      * @param wayBack what each member knows of its way back; empty outside of JRAFT
      */
     public record Report(
             Copies copies,
             int planned,
+            Set<Place> outvoted,
             SortedMap<Place, String> records,
             SortedMap<String, WayBack.Word> wayBack) {
 
-        static final Report NONE = new Report(Copies.UNSEEN, 0, new TreeMap<>(), new TreeMap<>());
+        static final Report NONE =
+                new Report(Copies.UNSEEN, 0, Set.of(), new TreeMap<>(), new TreeMap<>());
 
         public Report {
             requireNonNull(copies, "copies is null");
+            outvoted = Set.copyOf(outvoted);
             records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
             wayBack = Collections.unmodifiableSortedMap(new TreeMap<>(wayBack));
-        }
-
-        /** Whether a majority says that it is wrong there; see {@link Copies#isOutvoted}. */
-        public boolean isOutvoted(Place place) {
-            return copies.isOutvoted(place, planned);
-        }
-
-        /** What of it stands in the way of a switch, in the words of the judge. */
-        Doubts doubts() {
-            return new Doubts(
-                    copies.counting().keySet().stream().map(this::doubt).toList(),
-                    wayBack.entrySet().stream()
-                            .filter(home -> !home.getValue().trouble().isEmpty())
-                            .map(home -> new Doubt(home.getKey(), home.getValue().trouble()))
-                            .toList());
-        }
-
-        private Doubt doubt(Place place) {
-            String where = place.service() + " in the " + CopyForm.word(place.stack()) + " stack";
-            return new Doubt(
-                    place.member(),
-                    isOutvoted(place) ? where : where + "; no majority says which one is right");
-        }
-
-        private List<String> oddInLegacy() {
-            return copies.counting().keySet().stream()
-                    .filter(place -> place.stack() == Stack.LEGACY && isOutvoted(place))
-                    .map(Place::member)
-                    .distinct()
-                    .toList();
         }
     }
 
@@ -155,24 +126,25 @@ public final class CopiesCheck {
         return report;
     }
 
-    /** What stands in the way of a switch; until this member is sure, what its predecessor told. */
+    /** What stands in the way of a switch; also what those who decided before have found. */
     public Doubts doubts() {
-        return own.told();
+        return own.told().doubts();
     }
 
     /** Asks everybody once, and waits for the answers. */
     public void look() {
         if (!decides.getAsBoolean()) {
             report = Report.NONE;
-            looks = 0;
             byDigests = Copies.UNSEEN;
             busy = new BusyServices();
             return;
         }
         silent.clear();
-        Findings told = new Findings(own.told(), List.of());
+        // one that has just started knows less than those whom it asks
+        boolean first = byDigests.lookedAtMs().isEmpty();
         Map<Stack, RegistryTable> tables = own.tables();
-        SortedMap<String, CopyForm.Answer> answers = ask(tables, told);
+        SortedMap<String, CopyForm.Answer> answers =
+                ask(tables, first ? Optional.empty() : Optional.of(own.told()));
         Map<Stack, Map<ServiceKey, String>> here = new EnumMap<>(Stack.class);
         for (Map.Entry<Stack, RegistryTable> one : tables.entrySet()) {
             boolean alike =
@@ -196,22 +168,29 @@ public final class CopiesCheck {
         byDigests = byDigests.next(digests, members.self(), wallMs.getAsLong());
         report = withRecords(wayBack);
         tell(before, report.copies());
-        looks++;
-        act(tables, told);
+        share(tables, first ? answers.values() : List.of());
+        stepAsideIfOdd();
     }
 
-    /** Lets all know what was found, before anybody else decides. */
-    private void act(Map<Stack, RegistryTable> tables, Findings told) {
-        Doubts doubts = report.doubts();
-        boolean unsure = looks < Lasting.LOOKS && !report.copies().differing().seen().isEmpty();
-        Findings found =
-                new Findings(
-                        unsure ? new Doubts(told.doubts().copies(), doubts.homes()) : doubts,
-                        report.oddInLegacy());
-        own.hear(found.doubts(), found.oddInLegacy().contains(members.self()));
-        if (!found.equals(told)) {
-            ask(tables, found);
+    /**
+     * Brings the findings up to this look, on all members.
+     *
+     * @param untold answers of members that this one has told nothing yet
+     */
+    private void share(Map<Stack, RegistryTable> tables, Collection<CopyForm.Answer> untold) {
+        Findings known =
+                untold.stream().map(CopyForm.Answer::told).reduce(own.told(), Findings::and);
+        Set<String> running = new HashSet<>(running());
+        running.add(members.self());
+        Findings found = known.next(report, running);
+        own.hear(found, found.isOddInLegacy(members.self()));
+        if (!found.doubts().equals(known.doubts())) {
+            // at once: another member may decide before the next look
+            ask(tables, Optional.of(found));
         }
+    }
+
+    private void stepAsideIfOdd() {
         List<String> sound = report.copies().sound();
         if (!sound.contains(members.self()) && 2 * sound.size() > report.planned()) {
             stepAside.accept(sound.get(0), ODD);
@@ -226,35 +205,47 @@ public final class CopiesCheck {
                         .filter(one -> one.getValue().looks() == 1)
                         .map(Map.Entry::getKey)
                         .toList();
+        int planned = members.planned().size();
+        Set<Place> outvoted = new HashSet<>(byDigests.counting().keySet());
+        outvoted.removeIf(place -> !byDigests.hasMajority(place, planned));
         busy.look(moving, this::recordsOfAll, wallMs.getAsLong())
                 .forEach(
                         (place, found) -> {
                             seen.put(place, new Lasting.Stood("", found.sinceMs(), Lasting.LOOKS));
                             records.put(place, found.record());
+                            if (2 * found.alike() > planned) {
+                                outvoted.add(place);
+                            }
                         });
         return new Report(
                 new Copies(byDigests.lookedAtMs(), byDigests.members(), new Lasting<>(seen)),
-                members.planned().size(),
+                planned,
+                outvoted,
                 records,
                 wayBack);
     }
 
     private SortedMap<String, CopyForm.Answer> ask(
-            Map<Stack, RegistryTable> tables, Findings found) {
+            Map<Stack, RegistryTable> tables, Optional<Findings> found) {
         Map<Stack, String> mine = new EnumMap<>(Stack.class);
         tables.forEach((stack, table) -> mine.put(stack, table.digest().hex()));
         Map<String, CompletableFuture<Optional<CopyForm.Answer>>> asked = new TreeMap<>();
-        for (MemberInfo member : members.members()) {
-            boolean ours = member.kind() == MemberInfo.Kind.CATAMARAN;
-            if (!member.self() && ours && member.reachable().orElse(false)) {
-                byte[] question = CopyForm.question(mine, found, member.address());
-                asked.put(member.address(), ask(member.address(), question));
-            }
+        for (String member : running()) {
+            asked.put(member, ask(member, CopyForm.question(mine, found, member)));
         }
         SortedMap<String, CopyForm.Answer> answers = new TreeMap<>();
         asked.forEach(
                 (member, answer) -> answer.join().ifPresent(heard -> answers.put(member, heard)));
         return answers;
+    }
+
+    /** The other members of ours that are heard. */
+    private List<String> running() {
+        return members.members().stream()
+                .filter(member -> !member.self() && member.kind() == MemberInfo.Kind.CATAMARAN)
+                .filter(member -> member.reachable().orElse(false))
+                .map(MemberInfo::address)
+                .toList();
     }
 
     private CompletableFuture<Optional<CopyForm.Answer>> ask(String member, byte[] question) {

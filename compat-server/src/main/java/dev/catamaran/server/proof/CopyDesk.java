@@ -2,7 +2,6 @@ package dev.catamaran.server.proof;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.Digest;
@@ -29,9 +28,10 @@ public final class CopyDesk {
     private final TransitionWatch watch;
     private final Map<Stack, RegistryStack> stacks;
     private final WayBackCheck wayBack;
+    private final Runnable stepDown;
     private final LongSupplier wallMs;
 
-    private volatile Doubts told = Doubts.NONE;
+    private volatile Findings told = Findings.NONE;
 
     /**
      * A desk.
@@ -39,16 +39,19 @@ public final class CopyDesk {
      * @param watch what this member acts on
      * @param stacks both stacks by id
      * @param wayBack what is known of this member's home
+     * @param stepDown lets another member lead the legacy raft
      * @param wallMs what the clock on the wall says, in epoch milliseconds
      */
     public CopyDesk(
             TransitionWatch watch,
             Map<Stack, RegistryStack> stacks,
             WayBackCheck wayBack,
+            Runnable stepDown,
             LongSupplier wallMs) {
         this.watch = requireNonNull(watch, "watch is null");
         this.stacks = Map.copyOf(stacks);
         this.wayBack = requireNonNull(wayBack, "wayBack is null");
+        this.stepDown = requireNonNull(stepDown, "stepDown is null");
         this.wallMs = requireNonNull(wallMs, "wallMs is null");
     }
 
@@ -75,16 +78,15 @@ public final class CopyDesk {
      * service whole with each change: were it the odd one, a single write would make it that of
      * all.
      */
-    void hear(Doubts doubts, boolean oddInLegacy) {
-        told = doubts;
+    void hear(Findings found, boolean oddInLegacy) {
+        told = found;
         if (oddInLegacy) {
-            requireNonNull(stacks.get(Stack.LEGACY), "no such stack")
-                    .giveUpLeadership(CopiesCheck.ODD);
+            stepDown.run();
         }
     }
 
-    /** The doubts of the last deciding member that was heard, which may be this one. */
-    Doubts told() {
+    /** The findings of the last deciding member that was heard, which may be this one. */
+    Findings told() {
         return told;
     }
 
@@ -98,7 +100,7 @@ public final class CopyDesk {
      */
     public Optional<String> answer(byte[] question) {
         CopyForm.Question heard = CopyForm.readQuestion(question);
-        hear(heard.doubts(), heard.oddInLegacy());
+        heard.found().ifPresent(found -> hear(found, heard.oddInLegacy()));
         TransitionView view = watch.view();
         if (!view.mayWrite()) {
             return Optional.empty();
@@ -112,7 +114,7 @@ public final class CopyDesk {
                                 differing.put(id, digests(table));
                             }
                         });
-        return Optional.of(CopyForm.write(new CopyForm.Answer(differing, wayBack())));
+        return Optional.of(CopyForm.write(new CopyForm.Answer(differing, wayBack(), told)));
     }
 
     /**

@@ -1,12 +1,12 @@
 package dev.catamaran.server.proof;
 
-import dev.catamaran.judgement.Doubts;
 import dev.catamaran.judgement.Doubts.Doubt;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,7 +33,9 @@ final class CopyForm {
     /** Of each kind in a question: one is enough to bar a switch. */
     private static final int MOST_DOUBTS = 5;
 
-    /** Of a doubt; so a question stays below {@link CopyDesk#MAX_QUESTION_BYTES}. */
+    /**
+     * Of what is wrong with a home; so a question stays below {@link CopyDesk#MAX_QUESTION_BYTES}.
+     */
     private static final int MOST_LETTERS = 500;
 
     private CopyForm() {}
@@ -42,10 +44,10 @@ final class CopyForm {
      * What the deciding member asks.
      *
      * @param digests of its own copies; empty texts for those that it does not name
-     * @param doubts the first that it has
+     * @param found the first of its findings; empty while it has not looked yet
      * @param oddInLegacy whether a majority holds another legacy copy than the one who is asked
      */
-    record Question(Map<Stack, String> digests, Doubts doubts, boolean oddInLegacy) {
+    record Question(Map<Stack, String> digests, Optional<Findings> found, boolean oddInLegacy) {
         Question {
             digests = Map.copyOf(digests);
         }
@@ -57,8 +59,12 @@ final class CopyForm {
      * @param differing digests of all services, by stack, where the stack's digest is another one
      *     than that in the question
      * @param wayBack what it knows of the way back
+     * @param told the first of what it was told last
      */
-    record Answer(Map<Stack, Map<ServiceKey, String>> differing, Optional<WayBack.Word> wayBack) {
+    record Answer(
+            Map<Stack, Map<ServiceKey, String>> differing,
+            Optional<WayBack.Word> wayBack,
+            Findings told) {
         Answer {
             differing = Collections.unmodifiableMap(new EnumMap<>(differing));
         }
@@ -73,20 +79,33 @@ final class CopyForm {
      *
      * @param member who is asked
      */
-    static byte[] question(Map<Stack, String> digests, Findings found, String member) {
+    static byte[] question(Map<Stack, String> digests, Optional<Findings> found, String member) {
         ObjectNode node = JSON.createObjectNode();
         digests.forEach((stack, digest) -> node.put(word(stack), digest));
-        write(found.doubts().copies(), node.putArray("copies"));
-        write(found.doubts().homes(), node.putArray("homes"));
-        node.put("oddInLegacy", found.oddInLegacy().contains(member));
+        found.ifPresent(
+                all -> {
+                    write(all, node.putObject("found"));
+                    node.put("oddInLegacy", all.isOddInLegacy(member));
+                });
         return JSON.writeValueAsBytes(node);
     }
 
-    private static void write(List<Doubt> doubts, ArrayNode into) {
-        for (Doubt doubt : doubts.subList(0, Math.min(MOST_DOUBTS, doubts.size()))) {
-            String what = doubt.what();
-            into.addObject()
-                    .put("member", doubt.member())
+    private static void write(Findings found, ObjectNode into) {
+        ArrayNode copies = into.putArray("copies");
+        found.copies().entrySet().stream()
+                .limit(MOST_DOUBTS)
+                .forEach(
+                        one ->
+                                copies.addObject()
+                                        .put("member", one.getKey().member())
+                                        .put("stack", word(one.getKey().stack()))
+                                        .put("service", one.getKey().service().text())
+                                        .put("outvoted", one.getValue().outvoted()));
+        ArrayNode homes = into.putArray("homes");
+        for (Doubt home : found.homes().stream().limit(MOST_DOUBTS).toList()) {
+            String what = home.what();
+            homes.addObject()
+                    .put("member", home.member())
                     .put("what", what.substring(0, Math.min(MOST_LETTERS, what.length())));
         }
     }
@@ -100,19 +119,30 @@ final class CopyForm {
         }
         return new Question(
                 digests,
-                new Doubts(doubts(node.path("copies")), doubts(node.path("homes"))),
+                node.optional("found").map(CopyForm::findings),
                 node.path("oddInLegacy").asBoolean(false));
     }
 
-    private static List<Doubt> doubts(JsonNode list) {
-        return list.valueStream()
-                .limit(MOST_DOUBTS)
-                .map(
-                        one ->
-                                new Doubt(
-                                        one.path("member").asString(""),
-                                        one.path("what").asString("")))
-                .toList();
+    private static Findings findings(JsonNode node) {
+        SortedMap<Copies.Place, Findings.Finding> copies = new TreeMap<>();
+        for (JsonNode one : first(node.path("copies"))) {
+            boolean legacy = one.path("stack").asString("").equals(word(Stack.LEGACY));
+            copies.put(
+                    new Copies.Place(
+                            one.path("member").asString(""),
+                            legacy ? Stack.LEGACY : Stack.JRAFT,
+                            ServiceKey.parse(one.path("service").asString(""))),
+                    new Findings.Finding(one.path("outvoted").asBoolean(false), 0));
+        }
+        List<Doubt> homes = new ArrayList<>();
+        for (JsonNode one : first(node.path("homes"))) {
+            homes.add(new Doubt(one.path("member").asString(""), one.path("what").asString("")));
+        }
+        return new Findings(copies, homes);
+    }
+
+    private static List<JsonNode> first(JsonNode list) {
+        return list.valueStream().limit(MOST_DOUBTS).toList();
     }
 
     static String write(Answer answer) {
@@ -124,6 +154,9 @@ final class CopyForm {
                             ObjectNode one = stacks.putObject(word(stack));
                             services.forEach((service, digest) -> one.put(service.text(), digest));
                         });
+        if (!answer.told().equals(Findings.NONE)) {
+            write(answer.told(), node.putObject("told"));
+        }
         answer.wayBack()
                 .ifPresent(
                         word -> {
@@ -156,7 +189,8 @@ final class CopyForm {
                 differing.put(stack, digests);
             }
         }
-        return Optional.of(new Answer(differing, wayBack(node.path("wayBack"))));
+        return Optional.of(
+                new Answer(differing, wayBack(node.path("wayBack")), findings(node.path("told"))));
     }
 
     private static Optional<WayBack.Word> wayBack(JsonNode node) {

@@ -3,7 +3,6 @@ package dev.catamaran.server.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.Doubts;
-import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.judgement.UpgradeState;
@@ -12,8 +11,6 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.MemberDirectory;
-import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.proof.Copies.Place;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
@@ -46,6 +43,7 @@ class CopiesCheckTest {
     private final AtomicLong nowMs = new AtomicLong(1_000);
     private final AtomicBoolean decides = new AtomicBoolean(true);
     private final List<String> steppedAside = new ArrayList<>();
+    private final List<String> steppedDown = new ArrayList<>();
     private long bytes;
     private boolean silentOnRecords;
     private int unanswered;
@@ -109,20 +107,57 @@ class CopiesCheckTest {
         look(1);
 
         assertThat(steppedAside).singleElement().asString().contains(B, "copy-differs");
-        assertThat(member(A).legacy().givenUp()).hasSize(1);
+        assertThat(steppedDown).containsExactly(A);
     }
 
     @Test
     void whoseLegacyCopyIsOddIsToldNotToLeadTheLegacyRaft() {
         member(C).legacy().put(put("orders", 80, 7));
         look(Lasting.LOOKS - 1);
-        assertThat(member(C).legacy().givenUp()).isEmpty();
+        assertThat(steppedDown).isEmpty();
 
         look(1);
 
-        assertThat(member(C).legacy().givenUp()).hasSize(1);
-        assertThat(member(A).legacy().givenUp()).isEmpty();
-        assertThat(member(B).legacy().givenUp()).isEmpty();
+        assertThat(steppedDown).containsExactly(C);
+    }
+
+    @Test
+    void whoWasOutvotedStaysSoWhenAVoterIsGone() {
+        member(C).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS);
+        members.remove(A);
+        steppedDown.clear();
+
+        check = check(C);
+        look(2 * Lasting.LOOKS);
+
+        assertThat(steppedDown).containsOnly(C);
+    }
+
+    @Test
+    void anAnswerThatIsMissedClearsNothingButNoDoubtStandsForGood() {
+        member(C).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS);
+        members.remove(C);
+
+        look(Findings.MOST_OPEN);
+        assertThat(check.doubts().copies()).hasSize(1);
+        look(1);
+        assertThat(check.doubts().copies()).isEmpty();
+    }
+
+    @Test
+    void aDecidingMemberThatHasJustStartedLearnsWhatWasFound() {
+        member(C).legacy().put(put("orders", 80, 7));
+        look(Lasting.LOOKS);
+        Doubts found = check.doubts();
+        member(A).desk().hear(Findings.NONE, false);
+
+        check = check(A);
+        look(1);
+
+        assertThat(check.doubts()).isEqualTo(found);
+        assertThat(check(B).doubts()).isEqualTo(found);
     }
 
     @Test
@@ -133,7 +168,7 @@ class CopiesCheckTest {
         look(Lasting.LOOKS);
 
         assertThat(check.doubts().copies()).singleElement().asString().contains("no majority");
-        assertThat(member(B).legacy().givenUp()).isEmpty();
+        assertThat(steppedDown).isEmpty();
         assertThat(steppedAside).isEmpty();
     }
 
@@ -203,6 +238,7 @@ class CopiesCheckTest {
 
         Place place = new Place(C, Stack.LEGACY, ORDERS);
         assertThat(check.report().copies().counting()).containsOnlyKeys(place);
+        assertThat(check.report().outvoted()).containsExactly(place);
         assertThat(check.report().records()).containsEntry(place, "instance 10.0.0.1:81#DEFAULT");
     }
 
@@ -267,14 +303,22 @@ class CopiesCheckTest {
             WayBackCheck wayBack = new WayBackCheck(watch, jraft, home -> {}, nowMs::get);
             members.put(
                     address,
-                    new Member(legacy, jraft, new CopyDesk(watch, stacks, wayBack, nowMs::get)));
+                    new Member(
+                            legacy,
+                            jraft,
+                            new CopyDesk(
+                                    watch,
+                                    stacks,
+                                    wayBack,
+                                    () -> steppedDown.add(address),
+                                    nowMs::get)));
         }
         return check(A);
     }
 
     private CopiesCheck check(String self) {
         return new CopiesCheck(
-                new AllUp(self),
+                new AllUp(self, List.of(A, B, C)),
                 decides::get,
                 (to, because) -> steppedAside.add(to + ": " + because),
                 member(self).desk(),
@@ -287,33 +331,6 @@ class CopiesCheckTest {
         return new RegistryCommand.PutInstance(
                 InstanceRecord.persistent(
                         new InstanceKey(key, "10.0.0.1", port, ""), weight, true, Map.of()));
-    }
-
-    private record AllUp(String self) implements MemberDirectory {
-        @Override
-        public List<String> addresses() {
-            return List.of(A, B, C);
-        }
-
-        @Override
-        public List<String> planned() {
-            return addresses();
-        }
-
-        @Override
-        public List<MemberInfo> members() {
-            return addresses().stream()
-                    .map(
-                            address ->
-                                    new MemberInfo(
-                                            address,
-                                            address.equals(self),
-                                            MemberInfo.Kind.CATAMARAN,
-                                            Optional.empty(),
-                                            MemberInfo.Reach.GOOD,
-                                            Sightings.NONE))
-                    .toList();
-        }
     }
 
     /** Asks the desks as their controller does. */

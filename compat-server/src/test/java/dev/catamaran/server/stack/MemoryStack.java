@@ -24,7 +24,6 @@ public final class MemoryStack implements RegistryStack {
     private final List<Consumer<ServiceKey>> listeners = new CopyOnWriteArrayList<>();
     private final List<WriteOrigin> origins = new ArrayList<>();
     private final List<Integer> sentTogether = new CopyOnWriteArrayList<>();
-    private final List<String> givenUp = new CopyOnWriteArrayList<>();
     private BiFunction<RegistryCommand, WriteOrigin, WriteResult> gate =
             (command, origin) -> new WriteResult.Done();
     private RegistryTable table = RegistryTable.EMPTY;
@@ -173,12 +172,7 @@ public final class MemoryStack implements RegistryStack {
 
     @Override
     public void giveUpLeadership(String because) {
-        givenUp.add(because);
-    }
-
-    /** Each reason for which it was asked to let another member lead. */
-    public List<String> givenUp() {
-        return List.copyOf(givenUp);
+        throw new IllegalStateException("no other member could lead this one: " + because);
     }
 
     @Override
