@@ -89,14 +89,13 @@ class ProofBeans {
     @Bean
     CopyDesk copyDesk(
             TransitionWatch watch, Stacks stacks, LegacyStack legacy, WayBackCheck wayBack) {
-        Runnable stepDown =
-                () -> {
-                    // until a leader serves, copies differ because it has not united them yet
-                    if (legacy.state().filter(MemberState::isServing).isPresent()) {
-                        legacy.giveUpLeadership(CopiesCheck.ODD);
-                    }
-                };
-        return new CopyDesk(watch, stacks.byId(), wayBack, stepDown, System::currentTimeMillis);
+        return new CopyDesk(
+                watch,
+                stacks.byId(),
+                wayBack,
+                () -> legacy.state().filter(MemberState::isServing).isPresent(),
+                legacy::giveUpLeadership,
+                System::currentTimeMillis);
     }
 
     @Bean

@@ -43,7 +43,7 @@ public final class CopiesCheck {
     public static final String PATH = "/catamaran/v1/internal/copy";
 
     /** Why an odd member does not lead. */
-    public static final String ODD = "its copy is not that of most members, see copy-differs";
+    static final String ODD = "its copy is not that of most members, see copy-differs";
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int OK = 200;

@@ -15,6 +15,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Tells other members of this one's copies, and keeps what the deciding one has found. */
@@ -28,7 +30,8 @@ public final class CopyDesk {
     private final TransitionWatch watch;
     private final Map<Stack, RegistryStack> stacks;
     private final WayBackCheck wayBack;
-    private final Runnable stepDown;
+    private final BooleanSupplier serves;
+    private final Consumer<String> stepDown;
     private final LongSupplier wallMs;
 
     private volatile Findings told = Findings.NONE;
@@ -39,18 +42,21 @@ public final class CopyDesk {
      * @param watch what this member acts on
      * @param stacks both stacks by id
      * @param wayBack what is known of this member's home
-     * @param stepDown lets another member lead the legacy raft
+     * @param serves whether this member leads the legacy raft and takes changes
+     * @param stepDown lets another member lead it, for the reason given
      * @param wallMs what the clock on the wall says, in epoch milliseconds
      */
     public CopyDesk(
             TransitionWatch watch,
             Map<Stack, RegistryStack> stacks,
             WayBackCheck wayBack,
-            Runnable stepDown,
+            BooleanSupplier serves,
+            Consumer<String> stepDown,
             LongSupplier wallMs) {
         this.watch = requireNonNull(watch, "watch is null");
         this.stacks = Map.copyOf(stacks);
         this.wayBack = requireNonNull(wayBack, "wayBack is null");
+        this.serves = requireNonNull(serves, "serves is null");
         this.stepDown = requireNonNull(stepDown, "stepDown is null");
         this.wallMs = requireNonNull(wallMs, "wallMs is null");
     }
@@ -80,8 +86,9 @@ public final class CopyDesk {
      */
     void hear(Findings found, boolean oddInLegacy) {
         told = found;
-        if (oddInLegacy) {
-            stepDown.run();
+        // until a leader serves, copies differ because it has not united them yet
+        if (oddInLegacy && serves.getAsBoolean()) {
+            stepDown.accept(CopiesCheck.ODD);
         }
     }
 

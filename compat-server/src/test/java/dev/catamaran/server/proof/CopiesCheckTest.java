@@ -42,6 +42,7 @@ class CopiesCheckTest {
     private final SortedMap<String, Member> members = new TreeMap<>();
     private final AtomicLong nowMs = new AtomicLong(1_000);
     private final AtomicBoolean decides = new AtomicBoolean(true);
+    private final AtomicBoolean serves = new AtomicBoolean(true);
     private final List<String> steppedAside = new ArrayList<>();
     private final List<String> steppedDown = new ArrayList<>();
     private long bytes;
@@ -119,6 +120,17 @@ class CopiesCheckTest {
         look(1);
 
         assertThat(steppedDown).containsExactly(C);
+    }
+
+    @Test
+    void aLeaderThatStillUnitesTheHomesKeepsItsLead() {
+        serves.set(false);
+        member(C).legacy().put(put("orders", 81, 1));
+
+        look(2 * Lasting.LOOKS);
+
+        assertThat(check.report().outvoted()).hasSize(1);
+        assertThat(steppedDown).isEmpty();
     }
 
     @Test
@@ -310,7 +322,8 @@ class CopiesCheckTest {
                                     watch,
                                     stacks,
                                     wayBack,
-                                    () -> steppedDown.add(address),
+                                    serves::get,
+                                    because -> steppedDown.add(address),
                                     nowMs::get)));
         }
         return check(A);
