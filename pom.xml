@@ -57,6 +57,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.12.10</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
@@ -72,6 +73,15 @@
     <exec-plugin.version>3.5.1</exec-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <protobuf-plugin.version>3.10.2</protobuf-plugin.version>
+
+    <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
+         Add every new package: separate the names with | and use no spaces or line breaks. -->
+    <nullaway.packages>server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin</nullaway.packages>
+    <lint.args>-Xlint:all,-processing,-serial,-classfile,-path</lint.args>
+    <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</errorprone.args>
+    <!-- NullAway would check every @NullMarked package, so all that are not listed above are
+         declared unannotated. A @Nullable in them still binds the code that is checked. -->
+    <nullaway.args>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.catamaran -XepOpt:NullAway:UnannotatedSubPackages=dev.catamaran.(?!(${nullaway.packages}).)\w+ -XepOpt:NullAway:AcknowledgeRestrictiveAnnotations=true</nullaway.args>
 
     <test.jvm.args>-Xmx1g -Duser.language=en -Duser.country=US</test.jvm.args>
   </properties>
@@ -299,10 +309,10 @@
             <failOnWarning>true</failOnWarning>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
+              <arg>${lint.args}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</arg>
+              <arg>${errorprone.args} -Xep:NullAway:OFF</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -310,8 +320,27 @@
                 <artifactId>error_prone_core</artifactId>
                 <version>${errorprone.version}</version>
               </path>
+              <path>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </path>
             </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <!-- NullAway checks main code only: tests pass null on purpose. -->
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs>
+                  <arg>${lint.args}</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>${errorprone.args} ${nullaway.args}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

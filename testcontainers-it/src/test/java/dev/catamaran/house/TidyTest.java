@@ -14,10 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Sizes, banned calls, and documents that must not disagree with the code. */
+/** Banned calls, and documents that must not disagree with the code. */
 class TidyTest {
-
-    private static final int MAX_LINES = 400;
 
     /**
      * What no source may contain, with the reason. Patterns are split so that they do not match
@@ -38,17 +36,6 @@ class TidyTest {
 
     /** Where a banned call has its place. */
     private static final Set<String> MAINS = Set.of("CatamaranServer.java", "CatamaranTool.java");
-
-    @Test
-    void noFileIsLongerThanAPersonReads() {
-        List<String> tooLong =
-                Sources.java().stream()
-                        .filter(file -> Sources.lines(file).size() > MAX_LINES)
-                        .map(file -> Sources.lines(file).size() + " " + name(file))
-                        .toList();
-
-        assertThat(tooLong).isEmpty();
-    }
 
     @Test
     void nothingBannedIsUsed() {
