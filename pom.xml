@@ -17,6 +17,7 @@
   </licenses>
 
   <modules>
+    <module>style-checks</module>
     <module>registry-model</module>
     <module>upgrade-judgement</module>
     <module>legacy-raft</module>
@@ -84,6 +85,12 @@
     <nullaway.args>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.catamaran -XepOpt:NullAway:UnannotatedSubPackages=dev.catamaran.(?!(${nullaway.packages}).)\w+ -XepOpt:NullAway:AcknowledgeRestrictiveAnnotations=true</nullaway.args>
 
     <test.jvm.args>-Xmx1g -Duser.language=en -Duser.country=US</test.jvm.args>
+    <!-- The test gears, by JUnit tag; CONTRIBUTING.md describes them. -->
+    <tests.excluded>full</tests.excluded>
+    <fast-tests.excluded>slow,${tests.excluded}</fast-tests.excluded>
+    <skipTests>false</skipTests>
+    <slow-tests.skip>${skipTests}</slow-tests.skip>
+    <catamaran.full>false</catamaran.full>
   </properties>
 
   <dependencyManagement>
@@ -348,12 +355,32 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <excludedGroups>${fast-tests.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <!-- tests write no job into the journal of whoever runs them -->
             <environmentVariables>
               <XDG_DATA_HOME>${project.build.directory}/data-home</XDG_DATA_HOME>
             </environmentVariables>
+            <systemPropertyVariables>
+              <catamaran.full>${catamaran.full}</catamaran.full>
+            </systemPropertyVariables>
           </configuration>
+          <executions>
+            <execution>
+              <id>slow-tests</id>
+              <phase>integration-test</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <groups>slow</groups>
+                <excludedGroups>${tests.excluded}</excludedGroups>
+                <skipTests>${slow-tests.skip}</skipTests>
+                <!-- A class may have tests in both executions, and its report is named after it. -->
+                <reportsDirectory>${project.build.directory}/surefire-reports/slow</reportsDirectory>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <!-- Generates the messages whose Java binary names are part of the raft wire; picks the
              protoc of the platform from Maven Central by itself. -->
@@ -386,14 +413,6 @@
               <removeUnusedImports/>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <phase>validate</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -440,7 +459,49 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
+        <executions>
+          <!-- All modules at once, so that a format failure shows before anything is compiled. -->
+          <execution>
+            <id>all-modules</id>
+            <inherited>false</inherited>
+            <phase>validate</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <java>
+                <includes>
+                  <include>*/src/*/java/**/*.java</include>
+                </includes>
+              </java>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Every test, with whole seed ranges and all repeats. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <tests.excluded>figures</tests.excluded>
+        <catamaran.full>true</catamaran.full>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest names runs in the test phase, once, even if it is tagged slow. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <fast-tests.excluded>${tests.excluded}</fast-tests.excluded>
+        <slow-tests.skip>true</slow-tests.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

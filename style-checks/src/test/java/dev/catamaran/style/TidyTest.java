@@ -1,4 +1,4 @@
-package dev.catamaran.house;
+package dev.catamaran.style;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

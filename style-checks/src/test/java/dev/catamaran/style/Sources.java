@@ -1,4 +1,4 @@
-package dev.catamaran.house;
+package dev.catamaran.style;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The files of this checkout, as the rules of the house look at them. */
+/** The files of this checkout, as the style rules look at them. */
 final class Sources {
 
     private static final Set<String> SKIPPED = Set.of("target", ".git", "node_modules");
