@@ -49,6 +49,11 @@ final class ClassPaths {
         return cache.resolve("archives");
     }
 
+    /** Where the archives of supplied distributions are unpacked. */
+    Path distributions() {
+        return cache.resolve("distributions");
+    }
+
     /** Where everything about these jars is remembered. */
     Path folder(Jars wanted) {
         return cache.resolve(wanted.folder());

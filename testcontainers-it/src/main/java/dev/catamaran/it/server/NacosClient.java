@@ -3,6 +3,7 @@ package dev.catamaran.it.server;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.MalformedURLException;
@@ -10,21 +11,24 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * A published Java client of some version, from 1.1.4 on, in a class loader of its own: several
- * versions live side by side, and none comes onto our own class path. Persistent instances only.
+ * versions live side by side, and none comes onto our own class path.
  */
 public final class NacosClient implements AutoCloseable {
 
     private static final String API = "com.alibaba.nacos.api.";
     private static final String GROUP = "DEFAULT_GROUP";
+    private static final String LOCAL_IP = "com.alibaba.nacos.client.naming.local.ip";
 
     private final String version;
     private final URLClassLoader loader;
@@ -76,6 +80,15 @@ public final class NacosClient implements AutoCloseable {
     }
 
     /**
+     * Makes sure that a client can be had, downloading what is missing.
+     *
+     * @throws ReleaseUnavailable if it cannot
+     */
+    public static void fetch(String version) throws IOException {
+        ClassPaths.here().of(new Client(version));
+    }
+
+    /**
      * A client that knows some servers.
      *
      * @param version of the client
@@ -93,24 +106,43 @@ public final class NacosClient implements AutoCloseable {
         System.setProperty("JM.LOG.PATH", folder.toString());
         System.setProperty("JM.SNAPSHOT.PATH", folder.toString());
         System.setProperty("com.alibaba.nacos.naming.cache.dir", folder.toString());
+        // servers push to this address by UDP; left alone, a client names a network interface
+        if (servers.stream().allMatch(server -> server.startsWith("127."))) {
+            System.setProperty(LOCAL_IP, "127.0.0.1");
+        } else {
+            System.clearProperty(LOCAL_IP);
+        }
         URLClassLoader loader =
                 new URLClassLoader(
                         version, jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-        Properties settings = new Properties();
-        settings.setProperty("serverAddr", String.join(",", servers));
         try {
-            Object naming =
-                    inside(
-                            loader,
-                            () ->
-                                    loader.loadClass(API + "NacosFactory")
-                                            .getMethod("createNamingService", Properties.class)
-                                            .invoke(null, settings));
-            return new NacosClient(version, loader, requireNonNull(naming, "no client"));
+            return create(version, loader, servers);
         } catch (IOException e) {
             loader.close();
             throw e;
         }
+    }
+
+    /**
+     * Another client of this version, with its own connection and heartbeats. It shares this
+     * client's classes, so it starts in milliseconds; either may be closed first.
+     */
+    public NacosClient another(List<String> servers) throws IOException {
+        return create(version, loader, servers);
+    }
+
+    private static NacosClient create(String version, URLClassLoader loader, List<String> servers)
+            throws IOException {
+        Properties settings = new Properties();
+        settings.setProperty("serverAddr", String.join(",", servers));
+        Object naming =
+                inside(
+                        loader,
+                        () ->
+                                loader.loadClass(API + "NacosFactory")
+                                        .getMethod("createNamingService", Properties.class)
+                                        .invoke(null, settings));
+        return new NacosClient(version, loader, requireNonNull(naming, "no client"));
     }
 
     private static URL url(Path jar) throws MalformedURLException {
@@ -141,11 +173,20 @@ public final class NacosClient implements AutoCloseable {
     /** Registers a persistent instance; returns when that is acknowledged. */
     public void register(String service, String ip, int port, Map<String, String> labels)
             throws IOException {
-        change("registerInstance", service, instance(ip, port, labels));
+        change("registerInstance", service, instance(ip, port, labels, false));
     }
 
     public void deregister(String service, String ip, int port) throws IOException {
-        change("deregisterInstance", service, instance(ip, port, Map.of()));
+        change("deregisterInstance", service, instance(ip, port, Map.of(), false));
+    }
+
+    /** Registers an ephemeral instance, which this client keeps alive until it is closed. */
+    public void registerEphemeral(String service, String ip, int port) throws IOException {
+        change("registerInstance", service, instance(ip, port, new HashMap<>(), true));
+    }
+
+    public void deregisterEphemeral(String service, String ip, int port) throws IOException {
+        change("deregisterInstance", service, instance(ip, port, new HashMap<>(), true));
     }
 
     private void change(String method, String service, Object instance) throws IOException {
@@ -157,7 +198,8 @@ public final class NacosClient implements AutoCloseable {
                                 .invoke(naming, service, GROUP, instance));
     }
 
-    private Object instance(String ip, int port, Map<String, String> labels) throws IOException {
+    private Object instance(String ip, int port, Map<String, String> labels, boolean ephemeral)
+            throws IOException {
         return inside(
                 loader,
                 () -> {
@@ -165,7 +207,7 @@ public final class NacosClient implements AutoCloseable {
                     Object instance = type.getConstructor().newInstance();
                     type.getMethod("setIp", String.class).invoke(instance, ip);
                     type.getMethod("setPort", int.class).invoke(instance, port);
-                    type.getMethod("setEphemeral", boolean.class).invoke(instance, false);
+                    type.getMethod("setEphemeral", boolean.class).invoke(instance, ephemeral);
                     type.getMethod("setMetadata", Map.class).invoke(instance, labels);
                     return instance;
                 });
@@ -223,39 +265,71 @@ public final class NacosClient implements AutoCloseable {
     /** Wants to be told of a service from now on. */
     public Subscription subscribe(String service) throws IOException {
         Subscription subscription = new Subscription();
-        inside(
-                loader,
-                () -> {
-                    Class<?> listener = loader.loadClass(API + "naming.listener.EventListener");
-                    Object heard =
-                            Proxy.newProxyInstance(
-                                    loader,
-                                    new Class<?>[] {listener},
-                                    (self, method, args) ->
-                                            switch (method.getName()) {
-                                                case "onEvent" -> {
-                                                    Object event = args[0];
-                                                    Object now =
-                                                            event.getClass()
-                                                                    .getMethod("getInstances")
-                                                                    .invoke(event);
-                                                    subscription.last = names((List<?>) now);
-                                                    subscription.events.incrementAndGet();
-                                                    yield null;
-                                                }
-                                                case "hashCode" -> System.identityHashCode(self);
-                                                case "equals" -> self == args[0];
-                                                default -> method.getName();
-                                            });
-                    naming.getClass()
-                            .getMethod("subscribe", String.class, String.class, listener)
-                            .invoke(naming, service, GROUP, heard);
-                    return subscription;
+        listen(
+                service,
+                instances -> {
+                    subscription.last = names(instances);
+                    subscription.events.incrementAndGet();
                 });
         return subscription;
     }
 
-    /** Ends the client, where its version can end. */
+    /**
+     * An instance as a listener is told of it.
+     *
+     * @param address {@code ip:port}
+     */
+    public record Instance(String address, boolean healthy, boolean enabled) {}
+
+    /** Passes every list of a service that the client's listener gets to {@code listener}. */
+    public void subscribe(String service, Consumer<List<Instance>> listener) throws IOException {
+        listen(
+                service,
+                instances -> {
+                    List<Instance> all = new ArrayList<>();
+                    for (Object one : instances) {
+                        all.add(
+                                new Instance(
+                                        get(one, "getIp") + ":" + get(one, "getPort"),
+                                        (Boolean) get(one, "isHealthy"),
+                                        (Boolean) get(one, "isEnabled")));
+                    }
+                    listener.accept(all);
+                });
+    }
+
+    private Object get(Object bean, String getter) throws IOException {
+        return inside(loader, () -> bean.getClass().getMethod(getter).invoke(bean));
+    }
+
+    private interface Listener {
+        void onInstances(List<?> instances) throws IOException;
+    }
+
+    private void listen(String service, Listener listener) throws IOException {
+        InvocationHandler handler =
+                (self, method, args) ->
+                        switch (method.getName()) {
+                            case "onEvent" -> {
+                                listener.onInstances((List<?>) get(args[0], "getInstances"));
+                                yield null;
+                            }
+                            case "hashCode" -> System.identityHashCode(self);
+                            case "equals" -> self == args[0];
+                            default -> method.getName();
+                        };
+        inside(
+                loader,
+                () -> {
+                    Class<?> type = loader.loadClass(API + "naming.listener.EventListener");
+                    Object proxy = Proxy.newProxyInstance(loader, new Class<?>[] {type}, handler);
+                    return naming.getClass()
+                            .getMethod("subscribe", String.class, String.class, type)
+                            .invoke(naming, service, GROUP, proxy);
+                });
+    }
+
+    /** Ends the client, where its version can end. It deregisters nothing, as in a crash. */
     @Override
     public void close() throws IOException {
         try {

@@ -112,6 +112,7 @@ public final class ServerCluster implements AutoCloseable {
         List<NacosApi> real =
                 nodes.stream()
                         .filter(node -> !(node.kind() instanceof CatamaranServer))
+                        .filter(node -> !(node.kind() instanceof SuppliedServer s && s.isOf1x()))
                         .map(ServerNode::api)
                         .toList();
         if (real.size() > 1) {

@@ -8,7 +8,8 @@ import java.util.Optional;
  * Which server to start: a real one of some version, or ours. A value; one kind may fill many
  * seats.
  */
-public sealed interface ServerKind permits NacosServer, CatamaranServer, ImageServer {
+public sealed interface ServerKind
+        permits NacosServer, CatamaranServer, ImageServer, SuppliedServer {
 
     /** As a report calls it, for example {@code nacos 2.0.4}. */
     String title();

@@ -27,6 +27,13 @@ public enum ServerSource {
     }
 
     static ServerSource of(ServerKind kind, String address) {
+        if (kind instanceof SuppliedServer && Containers.has(address)) {
+            throw new IllegalArgumentException(
+                    kind.title()
+                            + " runs as a process only; use -D"
+                            + ServerMode.PROPERTY
+                            + "=process");
+        }
         if (kind instanceof ImageServer || Containers.has(address)) {
             return inContainer(kind, Images::isAvailable);
         }

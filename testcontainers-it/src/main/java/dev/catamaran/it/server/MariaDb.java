@@ -1,0 +1,176 @@
+package dev.catamaran.it.server;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * The database that the servers of a supplied distribution share: the installed MariaDB, run as a
+ * child process on a free loopback port. Its data is removed when it is closed.
+ */
+public final class MariaDb implements AutoCloseable {
+
+    private static final String USER = "nacos";
+    private static final Duration START_LIMIT = Duration.ofMinutes(2);
+    private static final int TAIL_LINES = 20;
+
+    private final Workspace workspace;
+    private final ServerProcess process;
+    private final int port;
+    private final String password;
+    private final Set<String> databases = new HashSet<>();
+
+    private MariaDb(Workspace workspace, ServerProcess process, int port, String password) {
+        this.workspace = workspace;
+        this.process = process;
+        this.port = port;
+        this.password = password;
+    }
+
+    /**
+     * Starts an empty server and waits until it answers.
+     *
+     * @throws IOException if MariaDB is not installed or does not start
+     */
+    public static MariaDb start() throws IOException {
+        String installer = program("mariadb-install-db");
+        String daemon = program("mariadbd");
+        Workspace workspace = Workspace.open();
+        Path folder = workspace.folder();
+        String data = "--datadir=" + folder.resolve("data");
+        // MariaDB runs as root only when it is told to
+        String user = "--user=" + System.getProperty("user.name");
+        String smallLog = "--innodb-log-file-size=8M";
+        Commands.run(installer, "--no-defaults", data, user, smallLog, "--skip-test-db");
+
+        String password = UUID.randomUUID().toString();
+        Path init = folder.resolve("init.sql");
+        Files.writeString(
+                init,
+                "GRANT ALL ON `nacos%%`.* TO '%s'@'127.0.0.1' IDENTIFIED BY '%s';\n"
+                        .formatted(USER, password));
+        int port = freePort();
+        List<String> command =
+                List.of(
+                        daemon,
+                        "--no-defaults",
+                        data,
+                        user,
+                        smallLog,
+                        "--port=" + port,
+                        "--bind-address=127.0.0.1",
+                        "--skip-name-resolve",
+                        // relative to the data folder: the path of a socket has a short limit
+                        "--socket=socket",
+                        "--innodb-flush-log-at-trx-commit=0",
+                        "--init-file=" + init);
+        Path log = folder.resolve("mariadb.log");
+        ServerProcess process =
+                ServerProcess.start(ChildCommand.endingWithThisJvm(command), Map.of(), folder, log);
+        MariaDb started = new MariaDb(workspace, process, port, password);
+        if (!started.awaitAnswer()) {
+            String tail = TextTail.of(log, TAIL_LINES);
+            started.close();
+            throw new IOException("MariaDB did not start:\n" + tail);
+        }
+        return started;
+    }
+
+    private static String program(String name) throws IOException {
+        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
+        return Stream.of(path.split(File.pathSeparator, -1))
+                .map(folder -> Path.of(folder, name))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "a supplied Nacos needs MariaDB, and "
+                                                + name
+                                                + " is not on the PATH; install it (Debian:"
+                                                + " apt-get install mariadb-server)"))
+                .toString();
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private boolean awaitAnswer() {
+        try {
+            Awaitility.await()
+                    .atMost(START_LIMIT)
+                    .ignoreExceptionsInstanceOf(SQLException.class)
+                    .until(() -> !process.isAlive() || answers());
+            return process.isAlive();
+        } catch (ConditionTimeoutException e) {
+            return false;
+        }
+    }
+
+    private boolean answers() throws SQLException {
+        try (Connection connection = connect()) {
+            return !connection.isClosed();
+        }
+    }
+
+    private Connection connect() throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:mariadb://127.0.0.1:" + port + "/?allowMultiQueries=true", USER, password);
+    }
+
+    /** Creates a database unless it exists, and returns the settings by which Nacos uses it. */
+    Map<String, String> create(String name, String schema) throws IOException {
+        if (!databases.contains(name)) {
+            try (Connection connection = connect();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE DATABASE " + name + " CHARACTER SET utf8");
+                connection.setCatalog(name);
+                statement.execute(schema);
+            } catch (SQLException e) {
+                throw new IOException("cannot create the tables of " + name + ": " + e, e);
+            }
+            databases.add(name);
+        }
+        String url =
+                "jdbc:mysql://127.0.0.1:%d/%s?characterEncoding=utf8&useSSL=false&serverTimezone=UTC"
+                        .formatted(port, name);
+        return Map.of(
+                "spring.datasource.platform",
+                "mysql",
+                "spring.sql.init.platform",
+                "mysql",
+                "db.num",
+                "1",
+                "db.url.0",
+                url,
+                "db.user",
+                USER,
+                "db.password",
+                password);
+    }
+
+    @Override
+    public void close() throws IOException {
+        process.kill();
+        workspace.close();
+    }
+}
