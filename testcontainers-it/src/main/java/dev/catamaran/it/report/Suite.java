@@ -30,7 +30,10 @@ public enum Suite {
     TOOLS("What the command line says of live servers is so, and the whole upgrade rehearsed."),
     SERVERS_UNDER_TEST("The harness itself: real servers start, keep what they hold, and end."),
     YOUR_SERVERS("Servers that somebody else has built keep what they promise to clients."),
-    FIGURES("How fast, beside real servers on the same machine.");
+    FIGURES("How fast, beside real servers on the same machine."),
+    WHOLE_UPGRADE(
+            "Applications keep finding each other while a Nacos 1.x cluster becomes a Catamaran"
+                    + " cluster and then a Nacos 2.x cluster.");
 
     private final String sentence;
 

@@ -1,0 +1,215 @@
+package dev.catamaran.it.upgrade;
+
+import static dev.catamaran.it.upgrade.Recordings.at;
+import static dev.catamaran.it.upgrade.Recordings.list;
+import static dev.catamaran.it.upgrade.Recordings.ms;
+import static dev.catamaran.it.upgrade.Recordings.registered;
+import static dev.catamaran.it.upgrade.Recordings.running;
+import static dev.catamaran.it.upgrade.Recordings.span;
+import static dev.catamaran.it.upgrade.Recordings.stopped;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.it.upgrade.Lifetime.Ending;
+import dev.catamaran.it.upgrade.Lifetime.Holder;
+import dev.catamaran.it.upgrade.Recording.Expiry;
+import dev.catamaran.it.upgrade.Recording.Role;
+import dev.catamaran.it.upgrade.Recording.Span;
+import dev.catamaran.it.upgrade.Violation.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EphemeralJudgeTest {
+
+    private final Recorder recorder = new Recorder();
+    private final List<Expiry> expiries = new ArrayList<>();
+
+    @BeforeEach
+    void twoInstancesAndAMember() {
+        recorder.put(running(Role.CATAMARAN, 0));
+        recorder.add(registered("a", Holder.HEARTBEATS, 0));
+        recorder.add(registered("b", Holder.HEARTBEATS, 100));
+    }
+
+    private void member(double second, String... addresses) {
+        recorder.add(list(Role.CATAMARAN, at(second), addresses));
+    }
+
+    private List<Rule> broken() {
+        return new EphemeralJudge(recorder.snapshot(expiries))
+                .violations().stream().map(Violation::rule).toList();
+    }
+
+    @Test
+    void anInstanceThatWasShownMustStayEvenBeforeItsDeadline() {
+        member(100.1, "a", "b");
+        member(100.5, "a");
+        member(100.7, "a");
+
+        assertThat(broken()).containsExactly(Rule.MISSING);
+    }
+
+    @Test
+    void aMemberThatStartsLaterMustHaveEverythingInItsFirstList() {
+        member(200);
+
+        assertThat(broken()).containsExactlyInAnyOrder(Rule.MISSING, Rule.MISSING, Rule.EMPTY);
+    }
+
+    @Test
+    void unhealthyAndDuplicateHostsAreFound() {
+        member(200, "a", "a", "b!");
+
+        assertThat(broken()).containsExactlyInAnyOrder(Rule.DUPLICATE, Rule.UNHEALTHY);
+    }
+
+    @Test
+    void aPollThatBeganBeforeTheDeadlineProvesNothing() {
+        recorder.add(list(Role.CATAMARAN, span(100.9, 109), "a"));
+
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aRegistrationThatWasNotAcknowledgedPromisesNothing() {
+        recorder.add(
+                Lifetime.registered(
+                        "orders", "b", Holder.HEARTBEATS, new Span(ms(100), Recording.NEVER)));
+        member(150, "a", "b");
+        member(200, "a");
+
+        assertThat(broken()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alone, 1", "nacos, 4", "nacos stops, 14"})
+    void aRegistrationShowsInTime(String setting, double limit) {
+        arrange(setting);
+        member(100 + limit - 0.01, "a");
+        assertThat(broken()).isEmpty();
+
+        member(100 + limit, "a");
+        assertThat(broken()).containsExactly(Rule.LATE_REGISTRATION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HEARTBEATS, DEREGISTERED, alone, 1",
+        "HEARTBEATS, DEREGISTERED, nacos, 4",
+        "HEARTBEATS, DEREGISTERED, nacos after a step, 19",
+        "HEARTBEATS, DEREGISTERED, nacos stops, 40",
+        "HEARTBEATS, CRASHED, alone, 31",
+        "HEARTBEATS, CRASHED, nacos, 40",
+        "HEARTBEATS, CRASHED, step, 61",
+        "HEARTBEATS, CRASHED, nacos before a step, 100",
+        "HEARTBEATS, CRASHED, nacos paused, 69",
+        "CONNECTION, CRASHED, alone, 6",
+        "CONNECTION, CRASHED, nacos paused, 6",
+        "CONNECTION, CRASHED, step, 36",
+        "CONNECTION, HOST_LOST, alone, 31"
+    })
+    void anInstanceThatEndedGoesInTime(Holder holder, Ending ending, String setting, double limit) {
+        arrange(setting);
+        recorder.add(registered("b", holder, 50).ended(ending, at(100)));
+        member(100 + limit - 0.01, "a", "b");
+        assertThat(broken()).isEmpty();
+
+        member(100 + limit, "a", "b");
+        assertThat(broken())
+                .containsExactly(
+                        ending == Ending.DEREGISTERED ? Rule.LATE_DEREGISTRATION : Rule.STALE);
+    }
+
+    private void arrange(String setting) {
+        if (setting.startsWith("nacos")) {
+            recorder.put(running(Role.NACOS_1, 0));
+        }
+        switch (setting) {
+            case "nacos stops" -> recorder.put(stopped(Role.NACOS_1, 101));
+            case "nacos after a step" -> recorder.addStep(span(60, 75));
+            case "step", "nacos before a step" -> recorder.addStep(span(103, 120));
+            case "nacos paused" -> recorder.addPause(span(90, 160));
+            default -> {}
+        }
+    }
+
+    @Test
+    void aDeregistrationMustNotFlipBackEvenBeforeItsDeadline() {
+        recorder.update("b", one -> one.ended(Ending.DEREGISTERED, at(200)));
+        member(199, "a", "b");
+        member(200.1, "a");
+        member(200.5, "a", "b");
+
+        assertThat(broken()).containsExactly(Rule.FLIPPED_BACK);
+    }
+
+    @Test
+    void anInstanceStaysOffUntilItIsSwitchedOnAndIsDueAgainThen() {
+        recorder.update("b", one -> one.switched(at(200), at(300)));
+        member(200.5, "a", "b");
+        member(250, "a");
+        assertThat(broken()).isEmpty();
+
+        member(260, "a", "b");
+        member(302, "a");
+        assertThat(broken()).containsExactly(Rule.SWITCHED_ON, Rule.MISSING);
+    }
+
+    @Test
+    void consumersMustAgreeTenSecondsIntoQuietAndNacosAtItsEnd() {
+        recorder.addQuiet(span(200, 230));
+        recorder.add(list(Role.CONSUMER, at(209), "a"));
+        recorder.add(list(Role.NACOS_1, at(220), "a"));
+        recorder.add(list(Role.NACOS_1, at(229), "a", "b"));
+        assertThat(broken()).isEmpty();
+
+        recorder.add(list(Role.CONSUMER, at(210), "a"));
+        recorder.add(list(Role.NACOS_1, at(230), "a", "b!"));
+        assertThat(broken()).containsExactly(Rule.DISAGREES, Rule.DISAGREES);
+    }
+
+    @Test
+    void aConsumerMustHaveDroppedTheDeadAfterQuiet() {
+        recorder.update("b", one -> one.ended(Ending.CRASHED, at(150)));
+        recorder.addQuiet(span(200, 230));
+        recorder.add(list(Role.CONSUMER, at(211), "a", "b!"));
+
+        assertThat(broken()).containsExactly(Rule.DISAGREES);
+    }
+
+    @Test
+    void nacosMayExpireOnlyTheDead() {
+        recorder.update("b", one -> one.ended(Ending.CRASHED, at(150)));
+        expiries.add(new Expiry("nacos", "b", ms(181)));
+        assertThat(broken()).isEmpty();
+
+        expiries.add(new Expiry("nacos", "a", ms(181)));
+        assertThat(broken()).containsExactly(Rule.EXPIRED_BY_NACOS);
+    }
+
+    @Test
+    void theTimeForWhichAConsumerLackedInstancesIsSummed() {
+        recorder.add(list(Role.CONSUMER, at(200), "a", "b"));
+        recorder.add(list(Role.CONSUMER, at(201), "a!"));
+        recorder.add(list(Role.CONSUMER, at(204), "a"));
+        recorder.add(list(Role.CONSUMER, at(205), "a", "b"));
+
+        assertThat(new Summary(recorder.snapshot(expiries)).missingMs(Role.CONSUMER))
+                .isEqualTo(7_000);
+    }
+
+    @Test
+    void anExpiryIsReadFromTheLogOfNacos() {
+        String line =
+                "2026-01-02 03:04:05,678 INFO [AUTO-DELETE-IP] service: DEFAULT_GROUP@@orders, ip:"
+                        + " {\"instanceId\":\"x\",\"ip\":\"127.0.0.2\",\"port\":80,\"weight\":1.0}";
+
+        Expiry expiry = NacosLogs.expiry("nacos", line).orElseThrow();
+
+        assertThat(expiry.address()).isEqualTo("127.0.0.2:80");
+        assertThat(Recording.timeOfDay(expiry.time())).isEqualTo("03:04:05.678");
+    }
+}

@@ -1,0 +1,57 @@
+package dev.catamaran.it.upgrade;
+
+import dev.catamaran.it.upgrade.Recording.Expiry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads from the logs of Nacos 1.x and 2.x which instances they expired. */
+final class NacosLogs {
+
+    private static final String MARKER = "[AUTO-DELETE-IP]";
+    private static final Pattern ADDRESS = Pattern.compile("\"ip\":\"([^\"]+)\",\"port\":(\\d+)");
+    private static final String TIME_FORMAT = "yyyy-MM-dd HH:mm:ss,SSS";
+
+    private NacosLogs() {}
+
+    static List<Expiry> expiries(String server, Path logs) throws IOException {
+        List<Expiry> all = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(logs, "naming-server.log*")) {
+            for (Path file : files) {
+                try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                    lines.forEach(line -> expiry(server, line).ifPresent(all::add));
+                }
+            }
+        }
+        return all;
+    }
+
+    static Optional<Expiry> expiry(String server, String line) {
+        if (!line.contains(MARKER)) {
+            return Optional.empty();
+        }
+        Matcher address = ADDRESS.matcher(line);
+        if (!address.find()) {
+            throw new IllegalArgumentException("an expiry without an address: " + line);
+        }
+        long time =
+                LocalDateTime.parse(
+                                line.substring(0, TIME_FORMAT.length()),
+                                DateTimeFormatter.ofPattern(TIME_FORMAT))
+                        .atZone(ZoneId.systemDefault())
+                        .toInstant()
+                        .toEpochMilli();
+        return Optional.of(new Expiry(server, address.group(1) + ":" + address.group(2), time));
+    }
+}

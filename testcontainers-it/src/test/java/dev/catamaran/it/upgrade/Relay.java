@@ -1,0 +1,96 @@
+package dev.catamaran.it.upgrade;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Carries one client's gRPC connections to the servers, and can fall silent without closing them,
+ * as the network does when the client's machine loses power.
+ */
+final class Relay implements Closeable {
+
+    private static final int GRPC_OFFSET = 1000;
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    private final List<String> addresses = new ArrayList<>();
+    private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
+    private volatile boolean silent;
+
+    Relay(List<String> servers) throws IOException {
+        for (String server : servers) {
+            int target = Integer.parseInt(server.substring(server.indexOf(':') + 1)) + GRPC_OFFSET;
+            ServerSocket listener = new ServerSocket(0, 0, LOOPBACK);
+            sockets.add(listener);
+            addresses.add("127.0.0.1:" + (listener.getLocalPort() - GRPC_OFFSET));
+            inThread(() -> accept(listener, target));
+        }
+    }
+
+    /** What the client is given in place of the servers' addresses. */
+    List<String> addresses() {
+        return List.copyOf(addresses);
+    }
+
+    void fallSilent() {
+        silent = true;
+    }
+
+    private void accept(ServerSocket listener, int target) throws IOException {
+        while (!silent) {
+            Socket client = listener.accept();
+            sockets.add(client);
+            try {
+                Socket server = new Socket(LOOPBACK, target);
+                sockets.add(server);
+                inThread(() -> copy(client, server));
+                inThread(() -> copy(server, client));
+            } catch (IOException serverIsDown) {
+                client.close();
+            }
+        }
+    }
+
+    private void copy(Socket from, Socket to) throws IOException {
+        byte[] buffer = new byte[8192];
+        try {
+            to.setTcpNoDelay(true);
+            int length;
+            while ((length = from.getInputStream().read(buffer)) >= 0 && !silent) {
+                to.getOutputStream().write(buffer, 0, length);
+            }
+        } finally {
+            if (!silent) {
+                to.close();
+            }
+        }
+    }
+
+    private static void inThread(Recorder.Call task) {
+        Thread thread =
+                new Thread(
+                        () -> {
+                            try {
+                                task.run();
+                            } catch (IOException closed) {
+                                // a closed socket is how each of these threads ends
+                            }
+                        },
+                        "relay");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Closeable socket : sockets) {
+            socket.close();
+        }
+    }
+}

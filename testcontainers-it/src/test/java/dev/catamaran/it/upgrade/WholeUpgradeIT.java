@@ -1,0 +1,185 @@
+package dev.catamaran.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.it.raft.OurCluster;
+import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.Witness;
+import dev.catamaran.it.server.MariaDb;
+import dev.catamaran.it.server.NacosClient;
+import dev.catamaran.it.server.RealServers;
+import dev.catamaran.it.server.ServerKind;
+import dev.catamaran.it.server.SuppliedNacos;
+import dev.catamaran.it.server.SuppliedServer;
+import dev.catamaran.it.upgrade.PersistentJudge.Cause;
+import dev.catamaran.it.upgrade.PersistentJudge.Loss;
+import dev.catamaran.it.upgrade.Recording.Role;
+import dev.catamaran.judgement.Phase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Applications live through the upgrade from a supplied Nacos 1.x by way of Catamaran to Nacos 2.x;
+ * see {@code docs/how-to/test-the-whole-upgrade.md}.
+ */
+@InSuite(Suite.WHOLE_UPGRADE)
+@Tag("full")
+class WholeUpgradeIT {
+
+    private static final String CLIENT_1 = "1.4.7";
+    private static final String CLIENT_2 = "2.5.2";
+
+    /** Takes over where no Nacos 2.x is supplied. */
+    private static final String PUBLISHED_2 = "2.5.0";
+
+    private static final String WARMUP = "nacos.naming.data.warmup";
+
+    /** Three phases of this length let dead instances expire among members alone. */
+    private static final Duration IN_EACH_PHASE = Duration.ofSeconds(10);
+
+    static List<SuppliedNacos> nacos1() throws IOException {
+        List<SuppliedNacos> given = SuppliedNacos.given(1);
+        if (given.isEmpty()) {
+            String why =
+                    "no Nacos 1.x was supplied; name one with -D"
+                            + SuppliedNacos.property(1)
+                            + " (docs/how-to/test-the-whole-upgrade.md)";
+            Witness.part("nacos 1.x as supplied");
+            System.err.println("NOT RUN, " + why);
+            Assumptions.abort(why);
+        }
+        // a missing client is better known now than minutes into a run
+        NacosClient.fetch(CLIENT_1);
+        NacosClient.fetch(CLIENT_2);
+        return given;
+    }
+
+    @ParameterizedTest
+    @MethodSource("nacos1")
+    void applicationsLiveThroughTheUpgrade(SuppliedNacos nacos) throws IOException {
+        Path evidence = evidence("upgrade", nacos);
+        Recording recording;
+        try (MariaDb database = MariaDb.start();
+                UpgradeRun run = new UpgradeRun(nacos.on(database), evidence)) {
+            ServerKind successor = successor(database);
+            ServerKind member = OurCluster.kind();
+            begin(run);
+            run.replace(0, member, () -> run.startApplications(CLIENT_2, 0));
+            run.quiet();
+            for (int i = 1; i < UpgradeRun.SERVERS; i++) {
+                run.replace(i, member, () -> {});
+                run.quiet();
+            }
+            for (Phase phase : List.of(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
+                run.moveTo(phase);
+                run.idle(IN_EACH_PHASE);
+            }
+            run.quiet();
+            for (int i = 0; i < UpgradeRun.SERVERS; i++) {
+                run.replace(i, successor, () -> {});
+                run.quiet();
+            }
+            recording = end(run);
+        }
+
+        List<Violation> violations = new ArrayList<>(new EphemeralJudge(recording).violations());
+        new PersistentJudge(recording)
+                .losses().stream()
+                        .filter(loss -> loss.cause() == Cause.CATAMARAN)
+                        .map(Loss::violation)
+                        .forEach(violations::add);
+        report(recording, nacos + " to 2.x through Catamaran", violations, evidence);
+        assertThat(violations.stream().limit(20))
+                .as("the first of %d violations; all are in %s", violations.size(), evidence)
+                .isEmpty();
+        assertThat(new Summary(recording).recoveries(Role.CATAMARAN))
+                .as("persistent instances that members showed down and up again")
+                .isPositive();
+    }
+
+    /** The baseline: Nacos promises less, so only the end state is asserted. */
+    @ParameterizedTest
+    @MethodSource("nacos1")
+    void theSameApplicationsInARollingRestartOfNacosAlone(SuppliedNacos nacos) throws IOException {
+        Path evidence = evidence("baseline", nacos);
+        Recording recording;
+        try (MariaDb database = MariaDb.start()) {
+            SuppliedServer server = nacos.on(database);
+            try (UpgradeRun run = new UpgradeRun(server, evidence)) {
+                begin(run);
+                for (int i = 0; i < UpgradeRun.SERVERS; i++) {
+                    run.replace(i, server, () -> {});
+                    run.quiet();
+                }
+                recording = end(run);
+            }
+        }
+
+        EphemeralJudge judge = new EphemeralJudge(recording);
+        report(recording, nacos + " restarted alone", judge.inListsOf(Role.CONSUMER), evidence);
+        assertThat(judge.disagreements(recording.quiets().get(recording.quiets().size() - 1)))
+                .isEmpty();
+        assertThat(new Summary(recording).recoveries(Role.NACOS_1))
+                .as("persistent instances that Nacos showed down and up again")
+                .isPositive();
+    }
+
+    private static ServerKind successor(MariaDb database) throws IOException {
+        List<SuppliedNacos> given = SuppliedNacos.given(2);
+        assertThat(given).as("-D" + SuppliedNacos.property(2)).hasSizeLessThan(2);
+        if (!given.isEmpty()) {
+            return given.get(0).on(database).setting(WARMUP, "true");
+        }
+        return RealServers.nacos(PUBLISHED_2)
+                .withExternalDatabase()
+                .setting(WARMUP, "true")
+                .jvmOption("-Dcatamaran.health.checks=true");
+    }
+
+    private static void begin(UpgradeRun run) throws IOException {
+        run.start();
+        run.startApplications(CLIENT_1, 0);
+        run.quiet();
+    }
+
+    private static Recording end(UpgradeRun run) throws IOException {
+        run.switchAllOn();
+        // the operator's change has to be due before the quiet period begins
+        run.idle(Duration.ofSeconds(5));
+        run.quiet();
+        return run.finish();
+    }
+
+    private static Path evidence(String run, SuppliedNacos nacos) {
+        return Path.of("target/whole-upgrade", run + "-" + nacos.distribution().version())
+                .toAbsolutePath();
+    }
+
+    private static void report(
+            Recording recording, String who, List<Violation> violations, Path evidence)
+            throws IOException {
+        List<String> lines = new ArrayList<>(List.of(who));
+        new Summary(recording)
+                .figures()
+                .forEach(
+                        (title, value) -> {
+                            Witness.figure(title, who, value);
+                            lines.add("  " + title + ": " + value);
+                        });
+        new PersistentJudge(recording)
+                .losses()
+                .forEach(loss -> lines.add("  " + loss.cause() + " " + loss.violation()));
+        lines.forEach(System.out::println);
+        violations.forEach(violation -> lines.add(violation.toString()));
+        Files.write(evidence.resolve("result.txt"), lines);
+    }
+}
