@@ -24,7 +24,7 @@ class RuleDocumentTest {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "decisions.md");
 
-    /** From here on it tells what members answer without the judge; their own test holds it. */
+    /** From here on it tells what members answer without the judge. */
     private static final String NOT_THE_JUDGES = "## Answers of a member";
 
     private static final Pattern HEADING = Pattern.compile("^### `([a-z0-9-]+)`$");

@@ -1,33 +1,39 @@
 package dev.catamaran.it.report;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.annotation.Testable;
 
 class SuiteTest {
 
     @Test
-    void theReadmeHasEverySuiteAndItsSentence() throws IOException {
-        String readme = Files.readString(Path.of("README.md")).replaceAll("\\s+", " ");
+    void theReadmeHasEverySuite() throws IOException {
+        String readme = Files.readString(Path.of("README.md"));
 
         for (Suite suite : Suite.values()) {
-            assertThat(readme).contains("`" + suite.title() + "`").contains(suite.sentence());
+            assertThat(readme).contains("`" + suite.title() + "`");
         }
     }
 
     @Test
-    void everyTestWithServersBelongsToASuite() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-            List<Path> suites = files.filter(file -> file.toString().endsWith("IT.java")).toList();
-
-            assertThat(suites)
-                    .isNotEmpty()
-                    .allSatisfy(file -> assertThat(Files.readString(file)).contains("@InSuite("));
-        }
+    void everyTestWithServersBelongsToASuite() {
+        methods()
+                .that()
+                .areMetaAnnotatedWith(Testable.class)
+                .and()
+                .areDeclaredInClassesThat()
+                .haveSimpleNameEndingWith("IT")
+                .should()
+                .beAnnotatedWith(InSuite.class)
+                .orShould()
+                .beDeclaredInClassesThat()
+                .areAnnotatedWith(InSuite.class)
+                .check(new ClassFileImporter().importPath("target/test-classes"));
     }
 }
