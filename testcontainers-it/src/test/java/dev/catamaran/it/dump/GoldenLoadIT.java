@@ -23,7 +23,14 @@ class GoldenLoadIT {
             cluster.awaitUp();
             LiveClusters.awaitSteady(cluster);
             GoldenLoad.into(cluster.node(0).api());
-            LiveClusters.assertAllSay(cluster, GoldenLoad.expected());
+            if (version.equals("2.0.4")) {
+                // Known defect of Nacos 2.0.4: even without a restart, a follower may apply an
+                // instance's override first and then show its service as ephemeral. That
+                // difference, and no other, is accepted.
+                LiveClusters.assertAllSayAfterStart(cluster, GoldenLoad.expected());
+            } else {
+                LiveClusters.assertAllSay(cluster, GoldenLoad.expected());
+            }
 
             cluster.stop();
             cluster.start();
