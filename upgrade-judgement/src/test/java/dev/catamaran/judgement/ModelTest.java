@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class ModelTest {
     }
 
     @Test
+    @Tag("slow")
     void theModelIsCleanAndCatchesPlantedBugs() throws Exception {
         Run run = check("quick");
 
@@ -56,6 +58,7 @@ class ModelTest {
     }
 
     @Test
+    @Tag("slow")
     void theModelFollowsWhatTheRealJudgeDoes() throws Exception {
         for (int seed = 0; seed < TRACES; seed++) {
             trace(seed).write(file("seed-" + seed));
@@ -68,6 +71,7 @@ class ModelTest {
     }
 
     @Test
+    @Tag("slow")
     void theModelFollowsNoTraceThatBreaksARule() throws Exception {
         List<String> names = new ArrayList<>();
         for (int seed = 0; names.size() < 12; seed++) {

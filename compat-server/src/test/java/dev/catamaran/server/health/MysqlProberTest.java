@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real MariaDB, where it is installed; it runs on a free port of the loopback. */
+@Tag("slow")
 class MysqlProberTest {
 
     private static final Path DAEMON = Path.of("/usr/sbin/mariadbd");

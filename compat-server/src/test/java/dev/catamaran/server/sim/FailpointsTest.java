@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +22,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class FailpointsTest {
 
+    /** The seeds take turns to end a member at its 1st, 2nd, 4th ... 32nd crossing of a point. */
+    private static final int CROSSINGS = 6;
+
     /** Deaths at each point. */
-    private static final int DEATHS = 6;
+    private static final int DEATHS = Boolean.getBoolean("catamaran.full") ? CROSSINGS : 2;
 
     /** Enough to come so often to the rarest of them. */
     private static final int SEEDS = 60;
@@ -43,10 +47,11 @@ class FailpointsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aMemberThatDiesHereLosesNothing(Failpoint point) {
         int died = 0;
         for (long seed = 1; seed <= SEEDS && died < DEATHS; seed++) {
-            int crossing = 1 << (seed - 1) % DEATHS;
+            int crossing = 1 << (seed - 1) % CROSSINGS;
             Path homes = folder.resolve(Long.toString(seed));
             Deaths deaths = Deaths.at(point, crossing, homes);
             Simulation.Plan plan =
@@ -62,12 +67,13 @@ class FailpointsTest {
     @Test
     void allAreListed() throws IOException {
         List<String> listed =
-                Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| `")).toList();
+                Files.readAllLines(PAGE).stream()
+                        .filter(line -> line.startsWith("| `"))
+                        .map(line -> line.substring(3, line.indexOf('`', 3)))
+                        .toList();
         assertThat(listed)
                 .containsExactlyElementsOf(
-                        Stream.of(Failpoint.values())
-                                .map(point -> "| `%s` | %s |".formatted(point, point.when()))
-                                .toList());
+                        Stream.of(Failpoint.values()).map(Failpoint::toString).toList());
         assertThat(listed).hasSizeGreaterThanOrEqualTo(45);
     }
 }

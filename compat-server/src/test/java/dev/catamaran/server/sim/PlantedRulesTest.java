@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules that are broken on purpose are found: a simulation that finds nothing proves nothing. */
+@Tag("slow")
 class PlantedRulesTest {
 
     /** Enough for the best hidden of them, several times over. */

@@ -12,13 +12,18 @@ import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clusters by seed. Run more with {@code -Dcatamaran.sim.seeds=20000}, from another one with {@code
  * -Dcatamaran.sim.from=SEED}. A run that fails leaves its story in {@code target/sim}.
  */
+@Tag("slow")
 class SimulatedServerTest {
+
+    /** The full profile plays each range of seeds whole, other builds its first fifth. */
+    private static final int DIVISOR = Boolean.getBoolean("catamaran.full") ? 1 : 5;
 
     @BeforeAll
     static void quiet() {
@@ -40,9 +45,9 @@ class SimulatedServerTest {
         playAll(2_000, true);
     }
 
-    private static void playAll(int usual, boolean troubled) throws Exception {
+    private static void playAll(int range, boolean troubled) throws Exception {
         long from = Long.getLong("catamaran.sim.from", 1);
-        long seeds = Long.getLong("catamaran.sim.seeds", usual);
+        long seeds = Long.getLong("catamaran.sim.seeds", range / DIVISOR);
         long acknowledged = 0;
         long switches = 0;
         // a run is one thread's, and the machine has several

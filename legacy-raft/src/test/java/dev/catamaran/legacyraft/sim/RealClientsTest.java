@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 class RealClientsTest {
 
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Boolean.getBoolean("catamaran.full") ? 100 : 20;
     private static final long ELECTION_MS = 60_000;
     private static final long WRITING_MS = 90_000;
     private static final long SETTLING_MS = 30_000;

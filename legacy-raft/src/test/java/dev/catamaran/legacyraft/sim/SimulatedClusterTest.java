@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,7 +14,11 @@ import org.junit.jupiter.api.Test;
  * {@code -Dcatamaran.sim.from=SEED -Dcatamaran.sim.seeds=1}, or its trace, which a failing run
  * leaves in {@code target/sim}, with {@code -Dcatamaran.sim.trace=FILE}.
  */
+@Tag("slow")
 class SimulatedClusterTest {
+
+    /** The full profile plays each range of seeds whole, other builds its first fifth. */
+    private static final int DIVISOR = Boolean.getBoolean("catamaran.full") ? 1 : 5;
 
     private static final int DISTURBANCES = 40;
     private static final int AMONG_REAL = 350;
@@ -167,9 +172,9 @@ class SimulatedClusterTest {
         Plan plan(long seed);
     }
 
-    private static void playAll(int usual, Planning planning) throws IOException {
+    private static void playAll(int range, Planning planning) throws IOException {
         long from = Long.getLong("catamaran.sim.from", 1);
-        long seeds = Long.getLong("catamaran.sim.seeds", usual);
+        long seeds = Long.getLong("catamaran.sim.seeds", range / DIVISOR);
         long acknowledgements = 0;
         long events = 0;
         long looks = 0;

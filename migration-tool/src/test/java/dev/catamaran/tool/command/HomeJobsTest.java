@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Whatever changes homes is a job: in the journal first, listed, and resumed after a crash. */
+@Tag("slow")
 class HomeJobsTest {
 
     @TempDir static Path template;

@@ -19,15 +19,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The tool in a process of its own, killed (kill -9) at a chosen write, then told to resume. */
+@Tag("slow")
 class KilledMigrationTest {
 
     private static final RecordSet RECORDS = SomeRecords.many(30);
@@ -38,8 +41,14 @@ class KilledMigrationTest {
     @TempDir Path folder;
 
     /** The first, the last (117), and some between: 30 services, 29 clusters, 58 instances. */
+    static IntStream writes() {
+        return Boolean.getBoolean("catamaran.full")
+                ? IntStream.of(1, 17, 60, 117)
+                : IntStream.of(60);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 17, 60, 117})
+    @MethodSource("writes")
     void isResumedFromWhereverItWasKilledAndNothingIsDoubled(int at) throws Exception {
         try (FakeNacos target = new FakeNacos(Kind.V2)) {
             AtomicReference<Process> victim = new AtomicReference<>();

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -172,6 +173,7 @@ class ExamineTest {
     }
 
     @Test
+    @Tag("slow")
     void namesServersThatDoNotListEquallyManyServices() throws Exception {
         String path = "/nacos/v1/ns/catalog/services";
         // later servers of 2.x tell nothing but their status without it

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real PostgreSQL, started here. */
+@Tag("slow")
 class PostgresJournalTest extends JournalContract {
 
     @TempDir static Path folder;

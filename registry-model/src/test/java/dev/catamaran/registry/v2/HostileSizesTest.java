@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing that a decoder is given may end a process with a heap of 512 MB. */
+@Tag("slow")
 class HostileSizesTest {
 
     @Test

@@ -17,9 +17,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The runbook rescue-after-direct-jump, step by step: a real new server is started on the home of
@@ -30,9 +30,18 @@ class RunbookIT {
 
     @TempDir Path folder;
 
-    @ParameterizedTest
-    @CsvSource({"1.4.2, 2.2.3", "1.1.4, 2.5.0"})
-    void theRunbookBringsBackWhatADirectJumpHid(String from, String to) throws Exception {
+    @Test
+    void theRunbookBringsBackWhatADirectJumpHid() throws Exception {
+        rescue("1.4.2", "2.2.3");
+    }
+
+    @Test
+    @Tag("full")
+    void theRunbookAlsoWorksFrom114To250() throws Exception {
+        rescue("1.1.4", "2.5.0");
+    }
+
+    private void rescue(String from, String to) throws Exception {
         Path nacos = folder.resolve("nacos-1");
         copy(Golden.home(from).resolve("data"), nacos.resolve("data"));
         ClusterPlan plan = ClusterPlan.of(RealServers.nacos(to), 1).standalone();

@@ -8,9 +8,11 @@ import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class AnswerThreadsTest {
 
     @TempDir private Path root;

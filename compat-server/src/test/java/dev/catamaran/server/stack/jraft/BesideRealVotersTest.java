@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member of ours whose address real 1.4 servers have among the voters of their group. */
+@Tag("slow")
 class BesideRealVotersTest {
 
     @TempDir Path root;

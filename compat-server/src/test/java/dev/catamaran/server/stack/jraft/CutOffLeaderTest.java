@@ -11,9 +11,11 @@ import dev.catamaran.server.stack.WriteResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CutOffLeaderTest {
 
     private static final long EPOCH = 7;

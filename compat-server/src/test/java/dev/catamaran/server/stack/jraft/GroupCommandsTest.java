@@ -8,9 +8,11 @@ import dev.catamaran.server.stack.jraft.GroupCommands.End;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class GroupCommandsTest {
 
     @TempDir Path root;

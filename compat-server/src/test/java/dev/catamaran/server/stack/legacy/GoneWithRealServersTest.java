@@ -33,10 +33,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One member of ours whose neighbour, a real 1.4 server, leaves the HTTP raft. */
+@Tag("slow")
 class GoneWithRealServersTest {
 
     private static final String SELF = "127.0.0.1:8848";

@@ -30,11 +30,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /** Three stacks in one JVM, with real clocks, files and wire forms. */
+@Tag("slow")
 class LegacyStackTest {
 
     private static final List<String> MEMBERS =

@@ -35,10 +35,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three stacks that learn who takes part while they run. */
+@Tag("slow")
 class RulesKeeperTest {
 
     private static final List<String> MEMBERS =

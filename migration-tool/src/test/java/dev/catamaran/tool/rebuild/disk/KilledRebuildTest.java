@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** kill -9 at every point: the old or the new state to the byte, and a rerun succeeds. */
+@Tag("slow")
 class KilledRebuildTest {
 
     private static final Set<Point> OF_UNDO =
@@ -28,6 +30,18 @@ class KilledRebuildTest {
 
     /** Without an atomic exchange these points exist, and those round them matter. */
     private static final Set<Point> OF_RENAMES = EnumSet.of(Point.MOVED_AWAY, Point.MOVED_IN);
+
+    /**
+     * One point while staging, and those next to an exchange. The full profile kills at all points.
+     */
+    private static final Set<Point> SAMPLE =
+            EnumSet.of(
+                    Point.GROUP_REWRITTEN,
+                    Point.JOURNAL_SWAPPING,
+                    Point.MOVED_AWAY,
+                    Point.EXCHANGED,
+                    Point.FILE_RESTORED,
+                    Point.EXCHANGED_BACK);
 
     @TempDir static Path shared;
 
@@ -58,7 +72,7 @@ class KilledRebuildTest {
         Stream<Arguments> renames =
                 Stream.of(Point.MOVED_AWAY, Point.MOVED_IN, Point.EXCHANGED)
                         .map(point -> Arguments.of(point, false));
-        return Stream.concat(atomic, renames);
+        return Stream.concat(atomic, renames).filter(KilledRebuildTest::isPlayed);
     }
 
     @ParameterizedTest(name = "{0}, atomic exchange: {1}")
@@ -77,7 +91,7 @@ class KilledRebuildTest {
     static Stream<Arguments> pointsOfUndo() {
         Stream<Arguments> atomic = OF_UNDO.stream().map(point -> Arguments.of(point, true));
         Stream<Arguments> renames = OF_RENAMES.stream().map(point -> Arguments.of(point, false));
-        return Stream.concat(atomic, renames);
+        return Stream.concat(atomic, renames).filter(KilledRebuildTest::isPlayed);
     }
 
     @ParameterizedTest(name = "{0}, atomic exchange: {1}")
@@ -93,6 +107,10 @@ class KilledRebuildTest {
         assertThat(OneRebuild.undo(home, tools())).isInstanceOf(Rebuilds.Outcome.Done.class);
         assertThat(TestHomes.picture(home)).isEqualTo(one.original());
         assertThat(HomeStatus.of(HomeLayout.of(home)).live()).isEqualTo(HomeStatus.Live.OLD);
+    }
+
+    private static boolean isPlayed(Arguments kill) {
+        return Boolean.getBoolean("catamaran.full") || SAMPLE.contains((Point) kill.get()[0]);
     }
 
     private static HomeRebuild.Tools tools() {

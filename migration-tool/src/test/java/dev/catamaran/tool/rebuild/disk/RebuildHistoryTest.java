@@ -22,10 +22,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Homes that are rebuilt more than once, and homes whose kept data was removed. */
+@Tag("slow")
 class RebuildHistoryTest {
 
     private static final String A = "127.0.0.1:8848";
