@@ -1,27 +1,40 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.judgement.MemberEvidence.State;
+import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.registry.v2.ServerVersion;
 import dev.catamaran.server.health.CheckDuties;
 import dev.catamaran.server.health.CheckDuty;
 import dev.catamaran.server.health.HealthChecks;
+import dev.catamaran.server.health.HealthOverlay;
+import dev.catamaran.server.health.HealthWriter;
 import dev.catamaran.server.health.LegacyNews;
+import dev.catamaran.server.lease.Topology;
+import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.ops.HealthSwitches;
 import dev.catamaran.server.ops.Readiness;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.jraft.JRaftServer;
+import dev.catamaran.server.stack.legacy.LegacySettings;
+import dev.catamaran.server.stack.legacy.LegacyStack;
+import dev.catamaran.server.time.Steady;
 import dev.catamaran.server.transition.TransitionWatch;
+import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -45,6 +58,7 @@ class HealthBeans {
     @Bean
     Begin beginHealthChecks(
             HealthChecks checks,
+            HealthWriter health,
             LegacyNews news,
             ScheduledExecutorService timer,
             JRaftServer jraft,
@@ -57,6 +71,8 @@ class HealthBeans {
                                     .noneMatch(info -> info.kind() == MemberInfo.Kind.UNKNOWN));
             checks.start();
             news.start(timer);
+            timer.scheduleWithFixedDelay(
+                    Steady.work("health-overlay", health::reconcile), 1, 1, TimeUnit.SECONDS);
         };
     }
 
@@ -99,13 +115,56 @@ class HealthBeans {
     }
 
     @Bean
-    HealthChecks healthChecks(ServerSettings settings, CheckDuties duties, WriteService writes) {
-        return new HealthChecks(settings.healthChecks(), duties, writes::write);
+    HealthOverlay healthOverlay() {
+        return new HealthOverlay();
+    }
+
+    /** Whether Nacos 1.x servers may write to the primary stack, also while one of them is down. */
+    interface SharedRaft extends BooleanSupplier {}
+
+    @Bean
+    SharedRaft sharedRaft(LegacyStack legacy, ReadView reads, TopologyWatch topology) {
+        return () ->
+                reads.reading() == Stack.LEGACY
+                        && (legacy.rules() != LegacySettings.Rules.OWN
+                                || topology.get().speaks(Topology.Dialect.HTTP));
+    }
+
+    @Bean
+    HealthWriter healthWriter(
+            HealthOverlay overlay,
+            SharedRaft shared,
+            CheckDuties duties,
+            WriteService writes,
+            HttpMemberClient client) {
+        return new HealthWriter(overlay, shared, duties, writes::write, client);
+    }
+
+    @Bean
+    HealthChecks healthChecks(ServerSettings settings, CheckDuties duties, HealthWriter health) {
+        return new HealthChecks(settings.healthChecks(), duties, health::mark, health::isHealthy);
     }
 
     @Bean
     LegacyNews legacyNews(
-            HttpMemberClient client, CheckDuties duties, MemberRoster roster, WriteService writes) {
-        return new LegacyNews(client, duties, roster::seenOld, writes::write);
+            HttpMemberClient client,
+            CheckDuties duties,
+            SharedRaft shared,
+            TopologyWatch topology,
+            ServiceView view,
+            HealthOverlay overlay) {
+        return new LegacyNews(
+                client,
+                duties,
+                () -> shared.getAsBoolean() ? healthPeers(topology.get()) : Set.of(),
+                view::entries,
+                overlay);
+    }
+
+    private static Set<String> healthPeers(Topology now) {
+        Set<String> servers = new TreeSet<>(now.present(Topology.Dialect.HTTP));
+        servers.addAll(now.present(Topology.Dialect.CATAMARAN));
+        servers.remove(now.self());
+        return servers;
     }
 }

@@ -43,6 +43,8 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
     AuditBeans.class,
     ProofBeans.class,
     MeterBeans.class,
+    LeaseBeans.class,
+    NamingBeans.class,
     WebBeans.class
 })
 @ComponentScan(

@@ -1,6 +1,8 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.server.boot.ServerSettings.Identity;
+import dev.catamaran.server.grpc.ServerRequestHandler;
+import dev.catamaran.server.lease.distro.GrpcDistroImporter;
 import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.BelongingLook;
 import dev.catamaran.server.member.HttpMemberClient;
@@ -13,11 +15,10 @@ import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.OutOfService;
+import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.Strangers;
 import dev.catamaran.server.ops.Readiness;
-import dev.catamaran.server.peer.PeerConnections;
-import dev.catamaran.server.peer.PeerDesk;
 import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.stack.legacy.LegacyStack;
@@ -26,7 +27,7 @@ import dev.catamaran.server.transition.StateFile;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionView;
 import dev.catamaran.server.transition.TransitionWatch;
-import dev.catamaran.server.web.ClusterController.LookupSwitch;
+import dev.catamaran.server.web.cluster.ClusterController.LookupSwitch;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -230,8 +231,8 @@ class MemberBeans {
     }
 
     @Bean
-    RpcPort peerPort(ServerSettings settings, MemberRoster roster) {
-        return new RpcPort(new PeerDesk(roster, identity(settings)));
+    RpcPort peerPort(ServerSettings settings, MemberRoster roster, GrpcDistroImporter distro) {
+        return new RpcPort(new ServerRequestHandler(roster, identity(settings), distro));
     }
 
     @Bean

@@ -3,6 +3,7 @@ package dev.catamaran.server.boot;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.server.client.Ipv4Network;
 import dev.catamaran.server.health.CheckReach;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.MemberPlan;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * @param fullPassInterval interval of full mirror passes
  * @param reportInterval interval of reports to each other member
  * @param healthChecks which instances this member may knock at to check them
+ * @param pushNetworks where a 1.x client may ask for UDP pushes although it calls from elsewhere
  * @param removesEmptyServices whether services that nobody uses are removed once the upgrade is
  *     final
  * @param givesUpConfigGroup whether this member may take the place of a real server without which
@@ -63,6 +65,7 @@ public record ServerSettings(
         Duration fullPassInterval,
         Duration reportInterval,
         CheckReach healthChecks,
+        List<Ipv4Network> pushNetworks,
         boolean removesEmptyServices,
         boolean givesUpConfigGroup,
         Optional<Identity> identity,

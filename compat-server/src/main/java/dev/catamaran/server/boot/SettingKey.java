@@ -26,6 +26,7 @@ enum SettingKey {
     FULL_PASS_INTERVAL("catamaran.mirror.full-pass-interval", "60s", SettingForms.DURATION),
     REPORT_INTERVAL("catamaran.report.interval", "2s", SettingForms.DURATION),
     HEALTH_CHECKS("catamaran.health-checks", "auto", "auto, all or off"),
+    PUSH_NETWORKS("catamaran.push.networks", "", "IPv4 networks, like 10.0.0.0/8,192.168.1.0/24"),
     EMPTY_SERVICES("catamaran.empty-services", "keep", "keep or remove"),
     CONFIG_GROUP("catamaran.config-group", "keep", "keep or give-up"),
     IDENTITY_KEY("catamaran.identity.key", "", "a header name"),

@@ -5,6 +5,7 @@ import dev.catamaran.server.boot.ServerSettings.Identity;
 import dev.catamaran.server.boot.SettingForms.Address;
 import dev.catamaran.server.boot.SettingSources.Gathered;
 import dev.catamaran.server.boot.SettingSources.Raw;
+import dev.catamaran.server.client.Ipv4Network;
 import dev.catamaran.server.health.CheckReach;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.MemberListText;
@@ -93,6 +94,7 @@ final class SettingsReader {
                         duration(SettingKey.FULL_PASS_INTERVAL),
                         duration(SettingKey.REPORT_INTERVAL),
                         healthChecks(address),
+                        pushNetworks(),
                         choice(SettingKey.EMPTY_SERVICES, "keep", "remove").equals("remove"),
                         choice(SettingKey.CONFIG_GROUP, "keep", "give-up").equals("give-up"),
                         identity(),
@@ -127,6 +129,18 @@ final class SettingsReader {
             case "off" -> CheckReach.NONE;
             default -> CheckReach.isLoopback(self.host()) ? CheckReach.LOOPBACK : CheckReach.ALL;
         };
+    }
+
+    private List<Ipv4Network> pushNetworks() {
+        List<Ipv4Network> networks = new ArrayList<>();
+        for (String text : text(SettingKey.PUSH_NETWORKS).split(",", -1)) {
+            if (!text.isBlank()) {
+                Ipv4Network.parse(text.strip())
+                        .ifPresentOrElse(
+                                networks::add, () -> bad(SettingKey.PUSH_NETWORKS, text.strip()));
+            }
+        }
+        return List.copyOf(networks);
     }
 
     private RulesChoice.Wanted legacyRules() {

@@ -28,7 +28,8 @@ final class StartChecks {
          * @param saved what the home's state file says
          * @param notes lines for the log
          */
-        record Ready(HomeLock lock, StateFile.Reading saved, List<String> notes)
+        record Ready(
+                HomeLock lock, StateFile.Reading saved, List<String> notes, boolean replacesNacos)
                 implements Outcome {}
 
         /** The member must not start. */
@@ -156,7 +157,11 @@ final class StartChecks {
             RememberedList.keep(home, settings.members());
             Adoption.ended(home);
             Files.createDirectories(home.resolve("logs"));
-            return new Outcome.Ready(lock, settleState(), List.copyOf(notes));
+            return new Outcome.Ready(
+                    lock,
+                    settleState(),
+                    List.copyOf(notes),
+                    kind instanceof HomeKind.Real1x || kind instanceof HomeKind.Real2x);
         } catch (IOException e) {
             close(lock);
             return notWritable(e);

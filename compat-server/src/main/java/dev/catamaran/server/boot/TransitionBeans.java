@@ -6,6 +6,8 @@ import dev.catamaran.judgement.JudgeSettings.DowngradePolicy;
 import dev.catamaran.judgement.JudgeSettings.UpgradePolicy;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.server.boot.ServerSettings.Identity;
+import dev.catamaran.server.client.PushService;
+import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.MemberRoster;
@@ -38,7 +40,6 @@ import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionKeeper;
 import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.transition.Witnesses;
-import dev.catamaran.server.web.ClientStreams;
 import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
 import java.util.Locale;
@@ -192,7 +193,8 @@ class TransitionBeans {
             Mirror mirror,
             AuditTrail trail,
             ReadView reads,
-            WriteService writes) {
+            WriteService writes,
+            LeaseService leases) {
         return new StatusReport(
                 roster,
                 list,
@@ -204,7 +206,8 @@ class TransitionBeans {
                 mirror,
                 trail,
                 reads,
-                writes);
+                writes,
+                leases);
     }
 
     @Bean
@@ -219,8 +222,8 @@ class TransitionBeans {
 
     @Bean
     UpgradeMetrics upgradeMetrics(
-            MemberRoster roster, TransitionWatch watch, Stacks stacks, ClientStreams clients) {
-        return new UpgradeMetrics(roster, watch, stacks.byId(), clients::subscriptions);
+            MemberRoster roster, TransitionWatch watch, Stacks stacks, PushService push) {
+        return new UpgradeMetrics(roster, watch, stacks.byId(), push::size);
     }
 
     @Bean

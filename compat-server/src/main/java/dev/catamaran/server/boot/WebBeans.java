@@ -3,18 +3,10 @@ package dev.catamaran.server.boot;
 import dev.catamaran.server.member.MemberFilter;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.OutOfService;
-import dev.catamaran.server.rpc.RpcPort;
-import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.HomeCluster;
 import dev.catamaran.server.web.BodyLimitFilter;
-import dev.catamaran.server.web.ClientStreams;
-import dev.catamaran.server.web.NamingDesk;
 import dev.catamaran.server.web.OutOfServiceFilter;
-import dev.catamaran.server.web.StackTables;
-import dev.catamaran.server.write.ReadView;
-import dev.catamaran.server.write.WriteService;
-import java.util.List;
-import org.springframework.beans.factory.annotation.Qualifier;
+import dev.catamaran.server.web.cluster.StackTables;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -70,23 +62,5 @@ class WebBeans {
     @Bean
     StackTables stackTables(Stacks stacks) {
         return new StackTables(stacks.byId());
-    }
-
-    @Bean
-    ClientStreams clientStreams(ReadView reads, Clockwork clockwork) {
-        return new ClientStreams(reads::readable, clockwork);
-    }
-
-    @Bean
-    RpcPort clientPort(
-            ClientStreams streams, ReadView reads, WriteService writes, OutOfService outOfService) {
-        return new RpcPort(new NamingDesk(streams, reads::readable, writes::write, outOfService));
-    }
-
-    @Bean
-    MemberLifecycle clientPortLifecycle(
-            ServerSettings settings, ClientStreams streams, @Qualifier("clientPort") RpcPort port) {
-        return new MemberLifecycle(
-                List.of(streams::start, () -> port.open(settings.self(), RpcPort.FOR_CLIENTS)));
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.server.member.DistroHash;
 import java.util.List;
 
 /**
@@ -45,6 +46,6 @@ public record CheckDuty(
      * (spec: legacy-raft 7.1, jraft-groups 6.5).
      */
     public String owner(String tag) {
-        return members.get(Math.abs(tag.hashCode() % Integer.MAX_VALUE) % members.size());
+        return DistroHash.owner(members, tag);
     }
 }

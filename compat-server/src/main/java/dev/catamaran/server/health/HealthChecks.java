@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +59,7 @@ public final class HealthChecks implements AutoCloseable {
     private final CheckReach reach;
     private final Supplier<Optional<CheckDuty>> duties;
     private final Function<MarkHealth, CompletableFuture<WriteResult>> writes;
+    private final Predicate<InstanceRecord> isHealthy;
     private final ScheduledExecutorService thread;
     private final Probers probers;
     private final CheckSchedule schedule;
@@ -85,6 +87,20 @@ public final class HealthChecks implements AutoCloseable {
             CheckReach reach,
             Supplier<Optional<CheckDuty>> duties,
             Function<MarkHealth, CompletableFuture<WriteResult>> writes) {
+        this(reach, duties, writes, InstanceRecord::healthy);
+    }
+
+    /**
+     * Checks whose results may be noted outside the stack.
+     *
+     * @param isHealthy the health that is noted for a stored instance
+     */
+    public HealthChecks(
+            CheckReach reach,
+            Supplier<Optional<CheckDuty>> duties,
+            Function<MarkHealth, CompletableFuture<WriteResult>> writes,
+            Predicate<InstanceRecord> isHealthy) {
+        this.isHealthy = isHealthy;
         this.reach = requireNonNull(reach, "reach is null");
         this.duties = requireNonNull(duties, "duties is null");
         this.writes = requireNonNull(writes, "writes is null");
@@ -181,7 +197,7 @@ public final class HealthChecks implements AutoCloseable {
                         : new Evidence(Evidence.Verdict.NOT_ASKED, 0, failure.toString());
         counts = counts.ended(evidence.verdict());
         Optional<InstanceRecord> known = duty.flatMap(now -> find(now, target.key()));
-        boolean healthy = known.map(InstanceRecord::healthy).orElse(true);
+        boolean healthy = known.map(isHealthy::test).orElse(true);
         schedule.ended(target, evidence, healthy, nowMs())
                 .ifPresent(change -> change(change, evidence));
     }
@@ -192,7 +208,7 @@ public final class HealthChecks implements AutoCloseable {
                 duties.get()
                         .filter(now -> CheckShare.isOwn(now, change.key()))
                         .flatMap(now -> find(now, change.key()))
-                        .filter(known -> known.healthy() != change.healthy())
+                        .filter(known -> isHealthy.test(known) != change.healthy())
                         .isPresent();
         if (!wanted || changing.size() >= MOST_CHANGES || !changing.add(change.key())) {
             return;

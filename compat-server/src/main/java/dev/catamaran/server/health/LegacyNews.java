@@ -1,18 +1,17 @@
 package dev.catamaran.server.health;
 
-import static java.util.Objects.requireNonNull;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.judgement.Stack;
-import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.RegistryCommand.MarkHealth;
+import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.health.StatusForm.News;
 import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.time.Steady;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,17 +20,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tells real 1.x servers the health of the instances that this member checks, and learns theirs.
- * They do not go by what their raft says of it (spec: legacy-raft 7.5): who checks a service tells
- * the others that its health has changed, and they ask. Idle while there are none, and from JRAFT
- * on.
+ * Exchanges the health of instances as Nacos 1.x does, outside the raft (spec: legacy-raft 7.5):
+ * the owner of a service tells the other servers that its checksum has changed, and they ask it.
+ * Idle while no Nacos 1.x server is a member, and from JRAFT on.
  */
 public final class LegacyNews {
-
     /** Where the news arrive. */
     public static final String PATH = "/nacos/v1/ns/service/status";
 
@@ -50,29 +49,34 @@ public final class LegacyNews {
 
     private final MemberClient client;
     private final Supplier<Optional<CheckDuty>> duties;
-    private final Supplier<Set<String>> realServers;
-    private final Consumer<MarkHealth> writes;
+    private final Supplier<Set<String>> servers;
+    private final Function<Predicate<ServiceKey>, List<ServiceEntry>> services;
+    private final HealthOverlay overlay;
     private final Map<ServiceKey, String> heard = new ConcurrentHashMap<>();
+    private final AtomicBoolean tellAll = new AtomicBoolean();
     private SortedMap<ServiceKey, String> told = new TreeMap<>();
+    private Set<String> toldServers = Set.of();
     private int rounds;
 
     /**
      * News; call {@link #start}.
      *
-     * @param client calls to other members
      * @param duties as for {@link HealthChecks}
-     * @param realServers addresses of the 1.x servers that are heard now
-     * @param writes notes an instance's health
+     * @param servers the other servers that exchange health in this way now
+     * @param services the matching services as clients see them, ephemeral instances included
+     * @param overlay takes the health that the others report
      */
     public LegacyNews(
             MemberClient client,
             Supplier<Optional<CheckDuty>> duties,
-            Supplier<Set<String>> realServers,
-            Consumer<MarkHealth> writes) {
-        this.client = requireNonNull(client, "client is null");
-        this.duties = requireNonNull(duties, "duties is null");
-        this.realServers = requireNonNull(realServers, "realServers is null");
-        this.writes = requireNonNull(writes, "writes is null");
+            Supplier<Set<String>> servers,
+            Function<Predicate<ServiceKey>, List<ServiceEntry>> services,
+            HealthOverlay overlay) {
+        this.client = client;
+        this.duties = duties;
+        this.servers = servers;
+        this.services = services;
+        this.overlay = overlay;
     }
 
     /** Tells at an interval from now on; {@code timer} is the caller's. */
@@ -89,45 +93,55 @@ public final class LegacyNews {
     }
 
     void tell() {
-        Set<String> servers = realServers.get();
-        Optional<CheckDuty> duty = servers.isEmpty() ? Optional.empty() : duty();
+        Set<String> others = servers.get();
+        Optional<CheckDuty> duty = others.isEmpty() ? Optional.empty() : duty();
         if (duty.isEmpty()) {
             told = new TreeMap<>();
             return;
         }
         SortedMap<ServiceKey, String> now = new TreeMap<>();
-        for (ServiceEntry entry : duty.get().table().entries().values()) {
-            if (!entry.instances().isEmpty()
-                    && CheckShare.isOwn(duty.get(), entry.instances().firstKey())) {
-                int checksum = StatusForm.statuses(Optional.of(entry)).hashCode();
-                now.put(entry.key(), Integer.toHexString(checksum));
+        for (ServiceEntry entry :
+                services.apply(key -> duty.get().owner(key.grouped()).equals(duty.get().self()))) {
+            if (!entry.instances().isEmpty()) {
+                now.put(entry.key(), Integer.toHexString(statuses(Optional.of(entry)).hashCode()));
             }
         }
         SortedMap<ServiceKey, String> news = new TreeMap<>(now);
-        if (rounds++ % ROUNDS_UNTIL_ALL != 0) {
+        boolean missed = tellAll.getAndSet(false);
+        if (rounds++ % ROUNDS_UNTIL_ALL != 0 && others.equals(toldServers) && !missed) {
             news.entrySet().removeAll(told.entrySet());
         }
         told = now;
+        toldServers = others;
         for (byte[] body : StatusForm.encode(new News(duty.get().self(), news))) {
-            servers.forEach(server -> client.send("POST", server, PATH, JSON, body, LIMIT));
+            others.forEach(server -> send(server, body));
         }
     }
 
-    /** The answer to a server that asks for the health of a service, named as in a datum's key. */
-    public String statuses(String key) {
-        return StatusForm.statuses(
-                duty().flatMap(duty -> duty.table().entry(ServiceKey.parse(key))));
+    private void send(String server, byte[] body) {
+        client.send("POST", server, PATH, JSON, body, LIMIT)
+                .whenComplete(
+                        (answer, failure) -> {
+                            if (answer == null || !answer.text().equals("ok")) {
+                                tellAll.set(true);
+                            }
+                        });
+    }
+
+    /** The answer to a server that asks for the health of a service. */
+    public static String statuses(Optional<ServiceEntry> entry) {
+        return StatusForm.statuses(entry);
     }
 
     /**
-     * Takes the news of a member; asks it for what has changed.
+     * Takes the news of a server, and asks it for what has changed.
      *
      * @return whether they were news
      */
     public boolean hear(byte[] body) {
         Optional<News> news = StatusForm.decode(body);
         Optional<CheckDuty> duty = duty();
-        if (news.isEmpty() || duty.isEmpty() || !realServers.get().contains(news.get().sender())) {
+        if (news.isEmpty() || duty.isEmpty() || !servers.get().contains(news.get().sender())) {
             return false;
         }
         news.get().checksums().entrySet().stream()
@@ -139,26 +153,26 @@ public final class LegacyNews {
     }
 
     private void ask(String server, ServiceKey service, String checksum) {
-        String key = URLEncoder.encode(service.text(), StandardCharsets.UTF_8);
+        String key = URLEncoder.encode(service.text(), UTF_8);
         client.send("GET", server, STATUSES + key, JSON, NO_BODY, LIMIT)
                 .thenAccept(
                         answer -> {
-                            note(service, StatusForm.readStatuses(answer.body()));
-                            heard.put(service, checksum);
+                            if (answer.status() == 200
+                                    && note(service, StatusForm.readStatuses(answer.body()))) {
+                                heard.put(service, checksum);
+                            }
                         });
     }
 
     /** Nothing is concluded from an instance that is not named: it may be a moment old. */
-    private void note(ServiceKey service, Map<String, Boolean> healthy) {
+    private boolean note(ServiceKey service, Map<String, Boolean> healthy) {
         Optional<ServiceEntry> entry = duty().flatMap(duty -> duty.table().entry(service));
-        if (entry.isEmpty()) {
-            return;
-        }
-        for (InstanceRecord instance : entry.get().instances().values()) {
-            Boolean said = healthy.get(instance.key().address());
-            if (said != null && said != instance.healthy()) {
-                writes.accept(new MarkHealth(instance.key(), said));
+        for (InstanceKey key : entry.map(known -> known.instances().keySet()).orElse(Set.of())) {
+            Boolean said = healthy.get(key.address());
+            if (said != null) {
+                overlay.put(key, said);
             }
         }
+        return entry.isPresent();
     }
 }

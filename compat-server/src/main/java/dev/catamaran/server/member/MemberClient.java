@@ -1,6 +1,7 @@
 package dev.catamaran.server.member;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,6 +31,16 @@ public interface MemberClient {
             String contentType,
             byte[] body,
             Duration timeout);
+
+    /** Whether a call failed because the host answered that nothing listens at the port. */
+    static boolean isPortClosed(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /**
      * An answer.

@@ -37,7 +37,11 @@ public final class MemberFilter implements Filter {
 
     /** What all members of the list may call, real ones that stay real included. */
     private static final List<String> OF_LISTED =
-            List.of(MemberReporter.PATH, STATUS_PATH, "/nacos/v1/ns/service/status");
+            List.of(
+                    MemberReporter.PATH,
+                    STATUS_PATH,
+                    "/nacos/v1/ns/service/status",
+                    "/nacos/v1/ns/distro");
 
     /** What members of the legacy raft may call. */
     private static final List<String> OF_RAFT = List.of("/nacos/v1/ns/raft");

@@ -233,12 +233,14 @@ public final class MemberReporter {
         call.whenComplete(
                 (response, failure) -> {
                     if (failure == null) {
+                        roster.responded(address);
                         onAnswer.accept(response);
                     } else {
                         Throwable cause =
                                 failure instanceof CompletionException && failure.getCause() != null
                                         ? failure.getCause()
                                         : failure;
+                        roster.unanswered(address, MemberClient.isPortClosed(cause));
                         roster.failed(address, cause instanceof NotSentException);
                     }
                 });

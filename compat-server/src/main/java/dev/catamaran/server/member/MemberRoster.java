@@ -44,6 +44,7 @@ public final class MemberRoster implements MemberDirectory {
     private final long freshNanos;
     private final Map<String, Word> words = new ConcurrentHashMap<>();
     private final Map<String, Reach> reached = new ConcurrentHashMap<>();
+    private final Set<String> silent = ConcurrentHashMap.newKeySet();
     private final RealServers real;
     private final Agreement agreement;
     private volatile Runnable onDecided = () -> {};
@@ -323,6 +324,25 @@ public final class MemberRoster implements MemberDirectory {
     /** Notes that a call to a member failed. */
     void failed(String address, boolean nobodyListens) {
         note(address, reach(address).failed(nobodyListens));
+    }
+
+    /** Notes that a call got a response, whatever its status. */
+    void responded(String address) {
+        silent.remove(address);
+    }
+
+    /** Notes that a call got no response. */
+    void unanswered(String address, boolean portClosed) {
+        if (portClosed) {
+            silent.remove(address);
+        } else {
+            silent.add(address);
+        }
+    }
+
+    /** Whether a server does not respond although it may be running, as behind a partition. */
+    public boolean isSilent(String address) {
+        return silent.contains(address);
     }
 
     private void note(String address, Reach now) {

@@ -201,7 +201,8 @@ final class ReportJson {
     private static void putAbilities(ObjectNode member) {
         ObjectNode abilities = member.putObject("abilities");
         ObjectNode remote = abilities.putObject("remoteAbility");
-        remote.put("supportRemoteConnection", false);
+        // Nacos 2.0 to 2.2.0 send ephemeral instances only to members that say so
+        remote.put("supportRemoteConnection", true);
         remote.put("grpcReportEnabled", false);
         abilities.putObject("configAbility").put("supportRemoteMetrics", false);
         abilities.putObject("namingAbility").put("supportJraft", true);

@@ -22,6 +22,12 @@ public enum Metric {
 
     SERVICES("services", Type.GAUGE, "Services in this member's copy of a stack"),
     INSTANCES("instances", Type.GAUGE, "Instances in this member's copy of a stack"),
+    LEASES("leases", Type.GAUGE, "Live leases of ephemeral instances that this member knows"),
+    LEASE_BYTES("lease_bytes", Type.GAUGE, "Estimated heap of all leases and their tombstones"),
+    LEASES_LOADED("leases_loaded", Type.GAUGE, "Whether this member knows all ephemeral instances"),
+    LEASES_ENDED("leases_ended_total", Type.COUNTER, "Leases that ended on this member, by cause"),
+    CLIENT_CONNECTIONS("client_connections", Type.GAUGE, "gRPC clients connected to this member"),
+    SUBSCRIPTIONS("subscriptions", Type.GAUGE, "Subscriptions at this member, over gRPC and UDP"),
     STACK_READY("stack_ready", Type.GAUGE, "Whether all groups of a stack have a leader"),
     DIGESTS_EQUAL("digests_equal", Type.GAUGE, "Whether both of this member's copies are equal"),
 

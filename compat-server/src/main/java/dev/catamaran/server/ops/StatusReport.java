@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberList;
@@ -51,6 +52,7 @@ public final class StatusReport implements Readiness {
     private final AuditTrail trail;
     private final ReadView reads;
     private final WriteService writes;
+    private final LeaseService leases;
 
     /**
      * A report; reads published values only and never waits.
@@ -66,6 +68,7 @@ public final class StatusReport implements Readiness {
      * @param trail holds the last checkpoint of any mirror
      * @param reads what is read from
      * @param writes how many writes wait
+     * @param leases the ephemeral instances
      */
     public StatusReport(
             MemberDirectory members,
@@ -78,7 +81,9 @@ public final class StatusReport implements Readiness {
             Mirror mirror,
             AuditTrail trail,
             ReadView reads,
-            WriteService writes) {
+            WriteService writes,
+            LeaseService leases) {
+        this.leases = leases;
         this.members = requireNonNull(members, "members is null");
         this.list = requireNonNull(list, "list is null");
         this.strangers = requireNonNull(strangers, "strangers is null");
@@ -101,6 +106,7 @@ public final class StatusReport implements Readiness {
                 && outOfService.get().isEmpty()
                 && !strangers.prevail()
                 && reads.loaded()
+                && leases.status() != LeaseService.Status.LOADING
                 && stack(view.upgrade().readable()).status().ready();
     }
 

@@ -1,5 +1,6 @@
 package dev.catamaran.server.web;
 
+import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.write.ReadView;
 import java.io.IOException;
@@ -27,20 +28,20 @@ public final class Answers {
     private static final MediaType JSON =
             new MediaType("application", "json", StandardCharsets.UTF_8);
 
-    static ResponseEntity<String> text(int status, String text) {
+    public static ResponseEntity<String> text(int status, String text) {
         return ResponseEntity.status(status).contentType(TEXT).body(text);
     }
 
-    static ResponseEntity<String> json(JsonNode node) {
+    public static ResponseEntity<String> json(JsonNode node) {
         return ResponseEntity.ok().contentType(JSON).body(node.toString());
     }
 
-    static ResponseEntity<String> json(int status, String json) {
+    public static ResponseEntity<String> json(int status, String json) {
         return ResponseEntity.status(status).contentType(JSON).body(json);
     }
 
     /** The answer to a write: an unknown outcome is never dressed up as a failure. */
-    static ResponseEntity<String> written(WriteResult result) {
+    public static ResponseEntity<String> written(WriteResult result) {
         if (result instanceof WriteResult.Done) {
             return text(200, "ok");
         }
@@ -60,7 +61,7 @@ public final class Answers {
     }
 
     /** What is said of a write that was not done, or perhaps not. */
-    static String failure(WriteResult result) {
+    public static String failure(WriteResult result) {
         if (result instanceof WriteResult.NotNow notNow) {
             return "not now: " + notNow.because();
         }
@@ -79,7 +80,12 @@ public final class Answers {
 
     @ExceptionHandler
     ResponseEntity<String> refused(BadRequest refusal) {
-        return text(refusal.status(), refusal.text());
+        return refusal.status() == 503
+                ? ResponseEntity.status(503)
+                        .header(HttpHeaders.RETRY_AFTER, RETRY_AFTER)
+                        .contentType(TEXT)
+                        .body(refusal.text())
+                : text(refusal.status(), refusal.text());
     }
 
     @ExceptionHandler

@@ -1,5 +1,6 @@
 package dev.catamaran.server.web;
 
+import dev.catamaran.server.naming.BadRequest;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -16,17 +17,25 @@ import org.springframework.http.ResponseEntity;
  * Spring as a future, the call would go through all filters and the dispatcher a second time, which
  * costs a registration more than its decoding, its log entry and its record together.
  */
-final class LateAnswer {
+public final class LateAnswer {
 
     private static final Logger LOG = LoggerFactory.getLogger(LateAnswer.class);
 
     private LateAnswer() {}
 
     /** Takes over the call: nothing else may be written to it. */
-    static void send(
+    public static void send(
             HttpServletRequest request,
             HttpServletResponse response,
             CompletableFuture<ResponseEntity<String>> answer) {
+        if (answer.isDone() && !answer.isCompletedExceptionally()) {
+            try {
+                write(response, answer.join());
+            } catch (IOException e) {
+                LOG.debug("client-gone because=\"{}\"", e.getMessage());
+            }
+            return;
+        }
         AsyncContext call = request.startAsync();
         // a write always ends; the container may not give the response to somebody else meanwhile
         call.setTimeout(0);
@@ -39,16 +48,21 @@ final class LateAnswer {
             @Nullable ResponseEntity<String> answer,
             @Nullable Throwable failure) {
         try {
-            if (answer == null) {
-                LOG.error("request-failed", failure);
-            }
-            write(response, answer == null ? Answers.text(500, "caused: " + failure) : answer);
+            write(response, answer == null ? failed(failure) : answer);
         } catch (IOException | IllegalStateException e) {
             // there is nobody to answer, and nothing is wrong here
             LOG.debug("client-gone because=\"{}\"", e.getMessage());
         } finally {
             complete(call);
         }
+    }
+
+    private static ResponseEntity<String> failed(@Nullable Throwable failure) {
+        if (failure != null && failure.getCause() instanceof BadRequest refusal) {
+            return Answers.text(refusal.status(), refusal.text());
+        }
+        LOG.error("request-failed", failure);
+        return Answers.text(500, "caused: " + failure);
     }
 
     private static void complete(AsyncContext call) {

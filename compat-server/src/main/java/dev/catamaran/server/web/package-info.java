@@ -1,4 +1,4 @@
-/** Controllers of both generations: decode, call, encode. */
+/** Filters and responses that all controllers share. */
 @NullMarked
 package dev.catamaran.server.web;
 

@@ -43,6 +43,7 @@ public final class ReadView {
     private final ScheduledExecutorService timer;
     private volatile Shown shown = new Shown(0, Stack.LEGACY, Optional.empty(), false);
     private volatile boolean jraftLoaded;
+    private volatile Runnable onSwitch = () -> {};
 
     /**
      * What is answered.
@@ -163,6 +164,11 @@ public final class ReadView {
         }
     }
 
+    /** Calls a listener when reads move to the other stack, which may change any service. */
+    public void onSwitch(Runnable listener) {
+        onSwitch = listener;
+    }
+
     /** The stack that is read. */
     public Stack reading() {
         return shown.stack();
@@ -195,6 +201,7 @@ public final class ReadView {
             jraftLoaded |= wanted == Stack.JRAFT;
             shown = shown.live(wanted);
             LOG.info("reads-from stack={} epoch={}", wanted, watch.view().upgrade().epoch());
+            onSwitch.run();
             return;
         }
         LOG.warn(

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -104,6 +105,11 @@ public final class WriteService {
         watch.onChange(view -> timer.execute(this::wakeAll));
     }
 
+    /** The refusal for a write that may have been sent before this process was halted. */
+    public Optional<WriteResult> refusalAfterHalt() {
+        return halts.mayBeOld() ? Optional.of(HALTED) : Optional.empty();
+    }
+
     /** Number of writes that wait now. */
     public int heldCount() {
         return held.get();
@@ -114,8 +120,7 @@ public final class WriteService {
         if (command instanceof RegistryCommand.PutInstance put && put.record().ephemeral()) {
             return CompletableFuture.completedFuture(
                     new WriteResult.Rejected(
-                            "ephemeral instances are not served by this version; register with"
-                                    + " ephemeral=false"));
+                            "an ephemeral instance is a lease, and is kept in no stack"));
         }
         if (halts.mayBeOld()) {
             return CompletableFuture.completedFuture(HALTED);

@@ -189,8 +189,7 @@ class OneMemberTest {
 
     @Test
     void refusesWhatItDoesNotServeOrUnderstand() throws Exception {
-        assertThat(send("POST", INSTANCE + "?serviceName=s&ip=1.1.1.1&port=1", ""))
-                .startsWith("501 ephemeral instances are not served yet");
+
         assertThat(send("POST", INSTANCE + "?ip=1.1.1.1&port=1&ephemeral=false", ""))
                 .isEqualTo("400 caused: Param 'serviceName' is required.;");
         assertThat(send("GET", "/nacos/v1/ns/service?serviceName=nope", ""))

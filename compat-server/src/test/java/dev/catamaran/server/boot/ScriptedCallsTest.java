@@ -3,9 +3,9 @@ package dev.catamaran.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.server.client.PushService;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.RpcCaller;
-import dev.catamaran.server.web.ClientStreams;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -129,13 +129,13 @@ class ScriptedCallsTest {
     void changesWhatIsLoggedOrSaysThatNothingIs() throws Exception {
         String log = NS + "operator/log?logName=";
         assertThat(member.send("PUT", log + "naming-push&logLevel=DEBUG", "")).isEqualTo("200 ok");
-        assertThat(LoggerFactory.getLogger(ClientStreams.class).isDebugEnabled()).isTrue();
+        assertThat(LoggerFactory.getLogger(PushService.class).isDebugEnabled()).isTrue();
         assertThat(member.send("PUT", log + "naming-push&logLevel=info", "")).isEqualTo("200 ok");
-        assertThat(LoggerFactory.getLogger(ClientStreams.class).isDebugEnabled()).isFalse();
+        assertThat(LoggerFactory.getLogger(PushService.class).isDebugEnabled()).isFalse();
 
-        assertThat(member.send("PUT", log + "naming-distro&logLevel=INFO", ""))
+        assertThat(member.send("PUT", log + "naming-cmdb&logLevel=INFO", ""))
                 .startsWith("400 ")
-                .contains("no log 'naming-distro' is written here");
+                .contains("no log 'naming-cmdb' is written here");
         assertThat(member.send("PUT", log + "naming-raft&logLevel=loud", "")).startsWith("400 ");
     }
 

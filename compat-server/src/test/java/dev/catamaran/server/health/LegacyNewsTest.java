@@ -6,7 +6,6 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.RegistryCommand.MarkHealth;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.member.MemberClient;
@@ -32,14 +31,22 @@ class LegacyNewsTest {
                     .getBytes(StandardCharsets.UTF_8);
 
     private final Recorded client = new Recorded();
-    private final List<MarkHealth> marks = new ArrayList<>();
+    private final HealthOverlay overlay = new HealthOverlay();
     private RegistryTable table =
             RegistryTable.EMPTY.with(instance("10.1.1.1", 9000)).with(instance("10.1.1.2", 9001));
     private Stack primary = Stack.LEGACY;
     private List<String> members = List.of("127.0.0.1:8848");
 
     private final LegacyNews news =
-            new LegacyNews(client, this::duty, () -> Set.of(REAL), marks::add);
+            new LegacyNews(
+                    client,
+                    this::duty,
+                    () -> Set.of(REAL),
+                    wanted ->
+                            table.entries().values().stream()
+                                    .filter(entry -> wanted.test(entry.key()))
+                                    .toList(),
+                    overlay);
 
     private Optional<CheckDuty> duty() {
         return Optional.of(
@@ -57,7 +64,7 @@ class LegacyNewsTest {
                 .containsExactly(
                         "GET 127.0.0.2:8848 /nacos/v1/ns/instance/statuses?key="
                                 + "public%23%23DEFAULT_GROUP%40%40svc-01 ");
-        assertThat(marks).containsExactly(new MarkHealth(instance("10.1.1.2", 9001).key(), false));
+        assertThat(overlay.all()).isEqualTo(Map.of(instance("10.1.1.2", 9001).key(), false));
     }
 
     @Test
@@ -73,7 +80,7 @@ class LegacyNewsTest {
         table = table.with(instance("10.1.1.1", 9000).withHealthy(false));
         news.tell();
         assertThat(client.sent).hasSize(2);
-        assertThat(news.statuses("public##DEFAULT_GROUP@@svc-01"))
+        assertThat(LegacyNews.statuses(table.entry(SERVICE)))
                 .isEqualTo("{\"ips\":[\"10.1.1.1:9000_false\",\"10.1.1.2:9001_true\"]}");
     }
 

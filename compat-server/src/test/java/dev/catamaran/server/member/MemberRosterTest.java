@@ -213,7 +213,7 @@ class MemberRosterTest {
                             + "{\"committed\":9,\"applied\":8}},\"legacyRules\":\"shared\",\"cluster\":\"1f-2\",\"services\":3}},"
                             + "\"address\":\"127.0.0.1:8848\",\"failAccessCnt\":0,"
                             + "\"abilities\":{\"remoteAbility\":{"
-                            + "\"supportRemoteConnection\":false,\"grpcReportEnabled\":false},"
+                            + "\"supportRemoteConnection\":true,\"grpcReportEnabled\":false},"
                             + "\"configAbility\":{\"supportRemoteMetrics\":false},"
                             + "\"namingAbility\":{\"supportJraft\":true}},"
                             + "\"grpcReportEnabled\":false}");

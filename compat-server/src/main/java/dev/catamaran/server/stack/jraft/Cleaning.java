@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What members of ours remove by themselves once all of them are on the groups of 2.x for good:
@@ -42,6 +43,7 @@ final class Cleaning {
     private final boolean removesServices;
     private final Cleaner<InstanceKey> ofOverrides;
     private final Cleaner<ServiceKey> ofServices;
+    private volatile Predicate<InstanceKey> mayBeLeased = key -> false;
 
     /**
      * Cleans a registry.
@@ -61,7 +63,11 @@ final class Cleaning {
         this.ofOverrides =
                 new Cleaner<>(
                         OVERRIDE_KEPT_MS,
-                        () -> overrides(registry.table(), registry.overrides().records().keySet()),
+                        () ->
+                                overrides(
+                                        registry.table(),
+                                        registry.overrides().records().keySet(),
+                                        mayBeLeased),
                         () -> instances.readIndex(CATCH_UP),
                         key -> write.apply(OverridesState.delete(key)));
         this.ofServices =
@@ -84,20 +90,27 @@ final class Cleaning {
         ofServices.look(removesServices && ours && services.leaderTerm().isPresent(), nowMs);
     }
 
+    void leasesAre(Predicate<InstanceKey> leased) {
+        mayBeLeased = leased;
+    }
+
     /** Who is not known may be a real server. */
     static boolean isOurs(List<MemberInfo> members) {
         return members.stream().allMatch(info -> info.kind() == MemberInfo.Kind.CATAMARAN);
     }
 
     /**
-     * Which settings of instances are of use. Only the persistent instances are known here: what
-     * was set for an instance of a service that nobody knows may belong to an ephemeral one.
+     * Which overrides are of use: those of persistent instances and of leases. One whose instance
+     * was never seen here, in a service that is not known to be persistent, may await its client.
      */
-    static Map<InstanceKey, Use> overrides(RegistryTable table, Collection<InstanceKey> set) {
+    static Map<InstanceKey, Use> overrides(
+            RegistryTable table, Collection<InstanceKey> set, Predicate<InstanceKey> leased) {
         Map<InstanceKey, Use> uses = new HashMap<>();
         for (InstanceKey key : set) {
             Optional<ServiceEntry> service = table.entry(key.service());
-            boolean there = service.filter(now -> now.instances().containsKey(key)).isPresent();
+            boolean there =
+                    leased.test(key)
+                            || service.filter(now -> now.instances().containsKey(key)).isPresent();
             boolean known = service.filter(now -> !now.service().ephemeral()).isPresent();
             uses.put(key, there ? Use.YES : known ? Use.NO : Use.UNKNOWN);
         }

@@ -84,6 +84,10 @@ final class JRaftRegistry {
         listeners.add(requireNonNull(listener, "listener is null"));
     }
 
+    synchronized boolean isExplicit(ServiceKey key) {
+        return explicit.contains(key);
+    }
+
     /** The service with its metadata; empty when it has none, even if it has instances. */
     synchronized Optional<ServiceEntry> explicitEntry(ServiceKey key) {
         return explicit.contains(key) ? table.entry(key) : Optional.empty();

@@ -8,9 +8,11 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.v2.ServerVersion;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.stack.MetadataStore;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StoreOf14;
 import dev.catamaran.server.stack.WriteOrigin;
@@ -89,6 +91,7 @@ public final class JRaftServer implements AutoCloseable {
     private final KeyValuesState keyValues = new KeyValuesState();
     private final JRaftStack stack;
     private final Cleaning cleaning;
+    private final MetadataStore metadata;
     private volatile Set<String> absent = Set.of();
     private final Clockwork clockwork;
     private final NewGroups newGroups;
@@ -132,6 +135,16 @@ public final class JRaftServer implements AutoCloseable {
         this.stack = new JRaftStack(settings.self(), registry, groups, results);
         this.cleaning =
                 new Cleaning(registry, groups, settings.removesEmptyServices(), this::clean);
+        this.metadata = new JRaftMetadataStore(registry, this::clean);
+    }
+
+    public MetadataStore metadata() {
+        return metadata;
+    }
+
+    /** Keeps the cleaners from removing what belongs to ephemeral instances. */
+    public void leasesAre(Predicate<InstanceKey> mayBeLeased) {
+        cleaning.leasesAre(mayBeLeased);
     }
 
     private CompletableFuture<WriteResult> clean(WriteRequest removal) {

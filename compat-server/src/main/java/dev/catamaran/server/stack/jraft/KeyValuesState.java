@@ -52,9 +52,23 @@ final class KeyValuesState implements RegistryGroupState {
 
     /** The cluster's switches; empty where none are stored or they cannot be read. */
     Optional<SwitchRecord> switches() {
-        return datum(LegacyKey.SWITCH_KEY)
-                .flatMap(datum -> SwitchesJson.decode(datum.value()).value());
+        Optional<LegacyDatum> stored = datum(LegacyKey.SWITCH_KEY);
+        DecodedSwitches last = decoded;
+        if (!last.datum().equals(stored)) {
+            last =
+                    new DecodedSwitches(
+                            stored,
+                            stored.flatMap(datum -> SwitchesJson.decode(datum.value()).value()));
+            decoded = last;
+        }
+        return last.switches();
     }
+
+    /** Every heartbeat reads the switches, so they are decoded once for each change. */
+    private record DecodedSwitches(Optional<LegacyDatum> datum, Optional<SwitchRecord> switches) {}
+
+    private volatile DecodedSwitches decoded =
+            new DecodedSwitches(Optional.empty(), Optional.empty());
 
     private Optional<LegacyDatum> datum(String key) {
         synchronized (lock) {

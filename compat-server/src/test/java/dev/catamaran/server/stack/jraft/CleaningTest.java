@@ -42,12 +42,15 @@ class CleaningTest {
         ServiceRecord ephemeral = ServiceRecord.ofDefaults(SERVICE).withEphemeral(true);
 
         assertThat(use(ServiceEntry.of(ephemeral))).isEqualTo(Use.UNKNOWN);
-        assertThat(Cleaning.overrides(RegistryTable.EMPTY, List.of(KEY)))
+        assertThat(Cleaning.overrides(RegistryTable.EMPTY, List.of(KEY), KEY::equals))
+                .containsEntry(KEY, Use.YES);
+        assertThat(Cleaning.overrides(RegistryTable.EMPTY, List.of(KEY), key -> false))
                 .containsExactly(Map.entry(KEY, Use.UNKNOWN));
     }
 
     private static Use use(ServiceEntry entry) {
-        return Cleaning.overrides(RegistryTable.of(List.of(entry)), List.of(KEY)).get(KEY);
+        return Cleaning.overrides(RegistryTable.of(List.of(entry)), List.of(KEY), key -> false)
+                .get(KEY);
     }
 
     @Test

@@ -1,0 +1,44 @@
+package dev.catamaran.server.boot;
+
+import dev.catamaran.server.client.ConnectionDrain;
+import dev.catamaran.server.lease.LeaseNode;
+import org.springframework.context.SmartLifecycle;
+
+/** Loads the leases after the HTTP port has opened, and drains the clients before it closes. */
+final class LeaseLifecycle implements SmartLifecycle {
+    private final LeaseNode node;
+    private final ConnectionDrain drain;
+    private volatile boolean running;
+
+    LeaseLifecycle(LeaseNode node, ConnectionDrain drain) {
+        this.node = node;
+        this.drain = drain;
+    }
+
+    @Override
+    public void start() {
+        node.start();
+        running = true;
+    }
+
+    @Override
+    public void stop() {
+        try {
+            drain.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        running = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** Above the web server and its graceful shutdown: last to start, first to stop. */
+    @Override
+    public int getPhase() {
+        return Integer.MAX_VALUE;
+    }
+}

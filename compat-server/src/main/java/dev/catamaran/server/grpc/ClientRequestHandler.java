@@ -1,0 +1,161 @@
+package dev.catamaran.server.grpc;
+
+import static dev.catamaran.server.rpc.Replies.error;
+import static dev.catamaran.server.rpc.Replies.ok;
+import static dev.catamaran.server.rpc.Replies.say;
+
+import dev.catamaran.server.client.ClientConnection;
+import dev.catamaran.server.client.ClientConnections;
+import dev.catamaran.server.client.Subscriber;
+import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.NamingService;
+import dev.catamaran.server.rpc.Desk;
+import dev.catamaran.server.rpc.Payload;
+import dev.catamaran.server.rpc.Replies;
+import dev.catamaran.server.transition.Caller;
+import dev.catamaran.server.write.ReadView;
+import io.grpc.stub.StreamObserver;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The gRPC port of clients: sets up their connections, and routes their requests by type. */
+public final class ClientRequestHandler implements Desk {
+    private final NamingService naming;
+    private final ClientConnections connections;
+    private final Supplier<Optional<String>> outOfService;
+    private final Map<String, Handler> handlers;
+
+    /** Answers one type of request on a connection that is set up. */
+    @FunctionalInterface
+    private interface Handler {
+        CompletableFuture<Payload> handle(JsonNode request, ClientConnection from);
+    }
+
+    /**
+     * A handler.
+     *
+     * @param outOfService why this member serves no clients; empty while it does
+     */
+    public ClientRequestHandler(
+            NamingService naming,
+            ClientConnections connections,
+            Supplier<Optional<String>> outOfService) {
+        this.naming = naming;
+        this.connections = connections;
+        this.outOfService = outOfService;
+        InstanceRequests instances = new InstanceRequests(naming);
+        ServiceRequests services = new ServiceRequests(naming.view());
+        this.handlers =
+                Map.of(
+                        "HealthCheckRequest",
+                                (request, from) -> done(say("HealthCheckResponse", ok(request))),
+                        "InstanceRequest", (request, from) -> instances.single(request, from, true),
+                        "PersistentInstanceRequest",
+                                (request, from) -> instances.single(request, from, false),
+                        "BatchInstanceRequest",
+                                (request, from) -> done(instances.batch(request, from)),
+                        "ServiceQueryRequest", (request, from) -> done(services.query(request)),
+                        "ServiceListRequest", (request, from) -> done(services.list(request)),
+                        "SubscribeServiceRequest",
+                                (request, from) -> done(services.subscribe(request, from)));
+    }
+
+    @Override
+    public String callers() {
+        return "clients";
+    }
+
+    @Override
+    public String otherwise() {
+        return "clients of 2.x cannot use this member";
+    }
+
+    @Override
+    public CompletableFuture<Payload> answer(Payload asked, Caller from) {
+        Optional<ClientConnection> connection = connections.heardFrom(from.connection());
+        try {
+            Optional<String> because = outOfService.get();
+            if (because.isPresent()) {
+                throw BadRequest.notNow(because.get());
+            }
+            JsonNode request = Replies.read(asked.json());
+            if (asked.type().equals("ServerCheckRequest")) {
+                return done(serverCheck(request, from));
+            }
+            if (connection.isEmpty()) {
+                return done(error(Replies.UNKNOWN_CONNECTION, "the connection is not set up"));
+            }
+            Handler handler = handlers.get(asked.type());
+            return handler == null
+                    ? done(Replies.noHandler(asked.type()))
+                    : handler.handle(request, connection.get());
+        } catch (ReadView.NotLoaded early) {
+            return done(error(Replies.NOT_SERVING, "not now: " + early.getMessage()));
+        } catch (BadRequest refusal) {
+            return done(
+                    error(
+                            refusal.status() == 503 ? Replies.NOT_SERVING : refusal.status(),
+                            refusal.text()));
+        }
+    }
+
+    private Payload serverCheck(JsonNode request, Caller from) {
+        naming.requireLoaded();
+        Optional<String> refusal = connections.refusal();
+        if (refusal.isPresent()) {
+            throw BadRequest.notNow(refusal.get());
+        }
+        return say(
+                "ServerCheckResponse",
+                ok(request)
+                        .put("connectionId", from.connection())
+                        .put("supportAbilityNegotiation", true));
+    }
+
+    @Override
+    public void heard(Payload message, Caller from, StreamObserver<Payload> out) {
+        JsonNode said = Replies.read(message.json());
+        if (message.type().equals("ConnectionSetupRequest")) {
+            setUp(said, from, out);
+        } else {
+            // everything else on the stream is a response
+            connections
+                    .heardFrom(from.connection())
+                    .ifPresent(
+                            connection ->
+                                    connection.acknowledged(said.path("requestId").asString("")));
+        }
+    }
+
+    /** Clients from 2.3 on wait for the server's abilities, and connect again if none come. */
+    private void setUp(JsonNode setup, Caller from, StreamObserver<Payload> out) {
+        Subscriber client =
+                new Subscriber(
+                        from.source(),
+                        0,
+                        setup.path("clientVersion").asString(""),
+                        setup.path("labels").path("AppName").asString("unknown"));
+        Optional<ClientConnection> connection = connections.open(from.connection(), client, out);
+        if (connection.isEmpty()) {
+            out.onNext(say("ConnectResetRequest", Forms.JSON.createObjectNode()));
+        } else if (setup.path("abilityTable").isObject()) {
+            ObjectNode abilities = Forms.JSON.createObjectNode().put("module", "internal");
+            abilities.putObject("abilityTable").put("supportPersistentInstanceByGrpc", true);
+            connection.get().send("SetupAckRequest", abilities);
+        }
+    }
+
+    @Override
+    public void gone(Caller from) {
+        connections.closed(from.connection());
+    }
+
+    private static CompletableFuture<Payload> done(Payload answer) {
+        return CompletableFuture.completedFuture(answer);
+    }
+}

@@ -1,0 +1,302 @@
+package dev.catamaran.server.lease.distro;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.server.lease.ClientIds;
+import dev.catamaran.server.lease.LeaseChanges;
+import dev.catamaran.server.lease.LeaseNode;
+import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseTable;
+import dev.catamaran.server.lease.Topology;
+import dev.catamaran.server.lease.Topology.Dialect;
+import dev.catamaran.server.lease.distro.DistroMessage.Operation;
+import dev.catamaran.server.member.ServerRpc;
+import dev.catamaran.server.rpc.Replies;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives Nacos 2.x servers the clients that this member owns: its connections, and the addresses
+ * that hash to it. One step brings a server's copy of a client up to date, whatever the reason.
+ */
+public final class GrpcDistroExporter implements LeaseNode.Adapter {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final long VERIFY_MS = 5_000;
+    private static final int MAX_IN_FLIGHT = 32;
+
+    /** By then a new server has its share from the clients' own heartbeats. */
+    private static final long HANDOVER_MS = 30_000;
+
+    private final LeaseService leases;
+    private final Supplier<Topology> topology;
+    private final ServerRpc rpc;
+    private final Executor executor;
+    private final Map<String, Target> targets = new ConcurrentHashMap<>();
+    private volatile boolean withdrawing;
+    private long verifyAt;
+
+    /** What a server has of a client: the revision of each part, and the instances in them. */
+    private record Copy(List<Long> revisions, List<InstanceKey> keys) {
+        static final Copy NONE = new Copy(List.of(), List.of());
+    }
+
+    /**
+     * An exporter.
+     *
+     * @param executor continues after a response
+     */
+    public GrpcDistroExporter(
+            LeaseService leases, Supplier<Topology> topology, ServerRpc rpc, Executor executor) {
+        this.leases = leases;
+        this.topology = topology;
+        this.rpc = rpc;
+        this.executor = executor;
+        this.verifyAt = leases.nowMs();
+        leases.onChange(changes -> targets.values().forEach(target -> target.changed(changes)));
+    }
+
+    @Override
+    public void tick() {
+        Topology now = topology.get();
+        List<String> servers = now.present(Dialect.GRPC);
+        targets.keySet().retainAll(servers);
+        if (servers.isEmpty()) {
+            return;
+        }
+        boolean verify = leases.nowMs() >= verifyAt;
+        if (verify || !targets.keySet().containsAll(servers)) {
+            verifyAt = leases.nowMs() + VERIFY_MS;
+            List<String> clients = leases.call(LeaseTable::clients);
+            for (String server : servers) {
+                targets.computeIfAbsent(server, added -> new Target(added, now, clients))
+                        .verify(clients);
+            }
+        }
+        targets.values().forEach(Target::resume);
+    }
+
+    /** Removes this member's connections from all servers, which would keep them for minutes. */
+    public void withdrawConnections() {
+        withdrawing = true;
+        targets.values().forEach(Target::resendAll);
+    }
+
+    @Override
+    public boolean isFlushed() {
+        return targets.values().stream().allMatch(Target::isFlushed);
+    }
+
+    /** One Nacos server, and what it has been told. */
+    private final class Target {
+        private final String server;
+        private final Map<String, Copy> copies = new HashMap<>();
+        private final Set<String> changed = new LinkedHashSet<>();
+        private final Set<String> unverified = new LinkedHashSet<>();
+        private final Set<String> inFlight = new HashSet<>();
+
+        /** Addresses that this member owned until the server came, and that it must be given. */
+        private final Set<String> handover = new HashSet<>();
+
+        private final long handoverUntil = leases.nowMs() + HANDOVER_MS;
+
+        /** After a failure nothing is sent until the next tick. */
+        private boolean paused;
+
+        Target(String server, Topology now, List<String> clients) {
+            this.server = server;
+            Topology before = now.without(server);
+            for (String client : clients) {
+                if (ClientIds.isBeating(client)
+                        && now.owner(ClientIds.address(client)).address().equals(server)
+                        && before.owner(ClientIds.address(client)).address().equals(now.self())) {
+                    handover.add(client);
+                }
+            }
+            changed.addAll(handover);
+        }
+
+        synchronized void changed(LeaseChanges changes) {
+            changed.addAll(changes.clients());
+            for (LeaseChanges.Removal removal : changes.removals()) {
+                // a member that died cannot withdraw its connections, so all others do
+                boolean abandoned = !removal.member().isEmpty() && !isPresent(removal.member());
+                boolean own =
+                        ClientIds.isBeating(removal.client())
+                                ? ownsAddress(removal.client())
+                                : removal.member().equals(topology.get().self());
+                if (abandoned || own) {
+                    copies.putIfAbsent(
+                            removal.client(), new Copy(List.of(0L), List.of(removal.key())));
+                }
+            }
+        }
+
+        synchronized void verify(List<String> clients) {
+            unverified.addAll(clients);
+            unverified.addAll(copies.keySet());
+        }
+
+        synchronized void resendAll() {
+            changed.addAll(copies.keySet());
+        }
+
+        synchronized boolean isFlushed() {
+            return changed.isEmpty() && inFlight.isEmpty();
+        }
+
+        synchronized void resume() {
+            paused = false;
+            if (leases.nowMs() >= handoverUntil) {
+                handover.clear();
+            }
+            pump();
+        }
+
+        private void pump() {
+            while (!paused && inFlight.size() < MAX_IN_FLIGHT) {
+                Optional<String> next =
+                        Stream.concat(changed.stream(), unverified.stream())
+                                .filter(client -> !inFlight.contains(client))
+                                .findFirst();
+                if (next.isEmpty()) {
+                    return;
+                }
+                changed.remove(next.get());
+                unverified.remove(next.get());
+                update(next.get());
+            }
+        }
+
+        private void update(String client) {
+            String self = topology.get().self();
+            List<LeaseTable.Held> held = leases.call(table -> table.heldBy(client));
+            boolean beats = ClientIds.isBeating(client);
+            if (beats
+                    ? !ownsAddress(client) && !(handover.contains(client) && !held.isEmpty())
+                    : held.stream().anyMatch(lease -> !lease.member().equals(self))) {
+                copies.remove(client);
+                return;
+            }
+            List<InstanceRecord> instances =
+                    withdrawing && !beats
+                            ? List.of()
+                            : held.stream().map(LeaseTable.Held::instance).toList();
+            List<ClientData> parts = ClientData.of(client, instances);
+            Copy copy = copies.getOrDefault(client, Copy.NONE);
+            List<CompletableFuture<Boolean>> calls = new ArrayList<>();
+            for (int i = 0; i < Math.max(parts.size(), copy.revisions().size()); i++) {
+                if (i >= parts.size()) {
+                    calls.add(withdraw(ClientData.partId(client, i), livesOn(client, copy)));
+                } else if (i < copy.revisions().size()
+                        && copy.revisions().get(i) == parts.get(i).revision()) {
+                    calls.add(verify(parts.get(i)));
+                } else {
+                    calls.add(send(Operation.CHANGE, parts.get(i).id(), parts.get(i)));
+                }
+            }
+            if (calls.isEmpty()) {
+                return;
+            }
+            Copy sent =
+                    new Copy(
+                            parts.stream().map(ClientData::revision).toList(),
+                            instances.stream().map(InstanceRecord::key).toList());
+            inFlight.add(client);
+            CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
+                    .handleAsync(
+                            (done, failure) ->
+                                    updated(
+                                            client,
+                                            sent,
+                                            failure == null
+                                                    && calls.stream()
+                                                            .allMatch(CompletableFuture::join)),
+                            executor);
+        }
+
+        private synchronized boolean updated(String client, Copy sent, boolean taken) {
+            inFlight.remove(client);
+            if (!taken) {
+                // the server may have applied any part, so none is taken for current or absent
+                Copy before = copies.getOrDefault(client, Copy.NONE);
+                int parts = Math.max(before.revisions().size(), sent.revisions().size());
+                copies.put(
+                        client,
+                        new Copy(
+                                Collections.nCopies(parts, 0L),
+                                sent.keys().isEmpty() ? before.keys() : sent.keys()));
+                changed.add(client);
+                paused = true;
+            } else if (sent.revisions().isEmpty()) {
+                copies.remove(client);
+            } else {
+                copies.put(client, sent);
+                handover.remove(client);
+            }
+            pump();
+            return taken;
+        }
+
+        private boolean livesOn(String client, Copy copy) {
+            return leases.call(
+                    table ->
+                            copy.keys().stream()
+                                    .flatMap(key -> table.holders(key).stream())
+                                    .anyMatch(other -> !other.client().equals(client)));
+        }
+
+        /**
+         * Nacos deletes an operator's override a minute after a client that holds the instance is
+         * deleted, even if the instance has another holder by then. An empty client holds nothing.
+         */
+        private CompletableFuture<Boolean> withdraw(String id, boolean emptyFirst) {
+            CompletableFuture<Boolean> emptied =
+                    emptyFirst
+                            ? send(Operation.CHANGE, id, ClientData.single(id, List.of()))
+                            : CompletableFuture.completedFuture(true);
+            return emptied.thenCompose(done -> done ? send(Operation.DELETE, id, null) : emptied);
+        }
+
+        private CompletableFuture<Boolean> verify(ClientData part) {
+            return send(
+                            Operation.VERIFY,
+                            part.id(),
+                            new DistroMessage.Verification(part.id(), part.revision()))
+                    .thenCompose(
+                            same ->
+                                    same
+                                            ? CompletableFuture.completedFuture(true)
+                                            : send(Operation.ADD, part.id(), part));
+        }
+
+        private CompletableFuture<Boolean> send(
+                Operation operation, String id, @Nullable Object content) {
+            return DistroMessage.of(operation, id, content)
+                    .send(rpc, server, TIMEOUT)
+                    .thenApply(Replies::isOk);
+        }
+    }
+
+    private boolean ownsAddress(String client) {
+        Topology now = topology.get();
+        return now.owner(ClientIds.address(client)).address().equals(now.self());
+    }
+
+    private boolean isPresent(String member) {
+        return topology.get().present(Dialect.CATAMARAN).contains(member);
+    }
+}

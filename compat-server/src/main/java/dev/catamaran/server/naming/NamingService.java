@@ -1,0 +1,246 @@
+package dev.catamaran.server.naming;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.SwitchField;
+import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.server.lease.LeaseLimits;
+import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseTimeouts;
+import dev.catamaran.server.lease.distro.OwnerForwarder;
+import dev.catamaran.server.stack.WriteResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Every write and read of a client, over HTTP or gRPC. Persistent instances go to the primary
+ * stack; ephemeral ones go to the lease table, and so need no leader and wait for no fence.
+ */
+public final class NamingService {
+    private static final WriteResult DONE = new WriteResult.Done();
+
+    private final PersistentRegistry registry;
+    private final ServiceView view;
+    private final LeaseService leases;
+    private final OwnerForwarder forwarder;
+    private final EphemeralOverrides overrides;
+
+    /**
+     * The answer to a heartbeat.
+     *
+     * @param known false if the client must register again
+     * @param intervalMs when it shall beat next
+     * @param lightBeats whether it may leave out the instance's fields from now on
+     */
+    public record BeatResult(boolean known, long intervalMs, boolean lightBeats) {}
+
+    public NamingService(
+            PersistentRegistry registry,
+            ServiceView view,
+            LeaseService leases,
+            OwnerForwarder forwarder,
+            EphemeralOverrides overrides) {
+        this.registry = registry;
+        this.view = view;
+        this.leases = leases;
+        this.forwarder = forwarder;
+        this.overrides = overrides;
+    }
+
+    public ServiceView view() {
+        return view;
+    }
+
+    public Generation generation() {
+        return registry.generation();
+    }
+
+    public SwitchRecord switches() {
+        return registry.switches();
+    }
+
+    /** The kind of an instance whose client names none. */
+    public boolean isEphemeralByDefault() {
+        return registry.switches().flag(SwitchField.DEFAULT_INSTANCE_EPHEMERAL);
+    }
+
+    /**
+     * Throws if this member cannot answer reads yet, so that a client connects to another.
+     *
+     * @throws ReadView.NotLoaded or {@link BadRequest}
+     */
+    public void requireLoaded() {
+        registry.table();
+        if (leases.status() == LeaseService.Status.LOADING) {
+            throw BadRequest.notNow(
+                    "this member is loading its ephemeral instances; ask another, or again");
+        }
+    }
+
+    /** Registers a persistent instance, or an ephemeral one that heartbeats keep alive. */
+    public CompletableFuture<WriteResult> register(InstanceRecord instance) {
+        if (!instance.ephemeral()) {
+            return write(new RegistryCommand.PutInstance(instance));
+        }
+        checkEphemeral(instance);
+        return unlessStale(
+                () -> {
+                    overrides.registering(instance);
+                    return forwarder
+                            .register(instance)
+                            .thenApply(
+                                    refusal ->
+                                            refusal.map(NamingService::refusedByOwner)
+                                                    .orElse(DONE));
+                });
+    }
+
+    private static WriteResult refusedByOwner(String text) {
+        return new WriteResult.Rejected(text.replaceFirst("^caused: ", "").replaceFirst(";$", ""));
+    }
+
+    private void checkEphemeral(InstanceRecord instance) {
+        InstanceRules.checkEphemeral(instance.service(), generation());
+    }
+
+    private CompletableFuture<WriteResult> unlessStale(
+            Supplier<CompletableFuture<WriteResult>> write) {
+        try {
+            return registry.staleRequest().map(CompletableFuture::completedFuture).orElseGet(write);
+        } catch (LeaseLimits.ExceededException exceeded) {
+            throw refusal(exceeded);
+        }
+    }
+
+    private static BadRequest refusal(LeaseLimits.ExceededException exceeded) {
+        return BadRequest.illegal(String.valueOf(exceeded.getMessage()));
+    }
+
+    public CompletableFuture<WriteResult> deregister(InstanceKey key, boolean ephemeral) {
+        return ephemeral
+                ? unlessStale(() -> forwarder.deregister(key).thenApply(done -> DONE))
+                : write(new RegistryCommand.RemoveInstance(key));
+    }
+
+    /**
+     * Takes a heartbeat.
+     *
+     * @param declared the instance of a full heartbeat, which registers it if it is unknown
+     */
+    public CompletableFuture<BeatResult> beat(InstanceKey key, Optional<InstanceRecord> declared) {
+        if (leases.status() == LeaseService.Status.LOADING) {
+            // "unknown" would make the client register again, and lose its enabled flag
+            throw BadRequest.notNow(
+                    "this member is loading its ephemeral instances; ask another, or again");
+        }
+        return forwarder
+                .beat(key)
+                .thenCompose(
+                        known ->
+                                known || declared.isEmpty()
+                                        ? CompletableFuture.completedFuture(known)
+                                        : register(declared.get()).thenApply(DONE::equals))
+                .thenApply(known -> beatResult(key, known));
+    }
+
+    private BeatResult beatResult(InstanceKey key, boolean known) {
+        SwitchRecord switches = registry.switches();
+        Map<String, String> metadata =
+                leases.call(table -> table.instance(key))
+                        .<Map<String, String>>map(InstanceRecord::metadata)
+                        .orElse(Map.of());
+        return new BeatResult(
+                known,
+                LeaseTimeouts.millis(
+                        metadata,
+                        LeaseTimeouts.INTERVAL_KEY,
+                        switches.whole(SwitchField.CLIENT_BEAT_INTERVAL)),
+                switches.flag(SwitchField.LIGHT_BEAT_ENABLED));
+    }
+
+    /** Replaces the ephemeral instances that a gRPC connection holds in a service. */
+    public WriteResult publish(
+            String connection, ServiceKey service, List<InstanceRecord> instances) {
+        instances.forEach(this::checkEphemeral);
+        instances.forEach(overrides::registering);
+        try {
+            return leases.call(table -> table.publish(connection, service, instances))
+                    ? DONE
+                    : new WriteResult.NotNow("the connection has closed");
+        } catch (LeaseLimits.ExceededException exceeded) {
+            throw refusal(exceeded);
+        }
+    }
+
+    /** Removes the ephemeral instances that a gRPC connection holds in a service. */
+    public WriteResult withdraw(String connection, InstanceKey named) {
+        leases.run(table -> table.withdraw(connection, named));
+        return DONE;
+    }
+
+    /**
+     * Sets an instance's weight, enabled flag and metadata as an operator. An instance that does
+     * not exist is registered.
+     */
+    public CompletableFuture<WriteResult> update(InstanceRecord instance) {
+        if (!instance.ephemeral()) {
+            checkStored(instance.service());
+            return registry.update(instance);
+        }
+        return leases.call(table -> table.instance(instance.key())).isEmpty()
+                ? register(instance)
+                : unlessStale(() -> overrides.edit(instance));
+    }
+
+    /** An instance of one kind, as clients see it. */
+    public Optional<InstanceRecord> find(InstanceKey key, boolean ephemeral) {
+        return ephemeral
+                ? view.instance(key).filter(InstanceRecord::ephemeral)
+                : registry.table().entry(key.service()).map(entry -> entry.instances().get(key));
+    }
+
+    /** Whether a service is stored or has ephemeral instances. */
+    public boolean exists(ServiceKey key) {
+        return registry.table().entry(key).isPresent() || leases.call(table -> table.isListed(key));
+    }
+
+    /** A service that a write depends on; catches up before it says that there is none. */
+    public CompletableFuture<Optional<ServiceEntry>> findService(ServiceKey key) {
+        return leases.call(table -> table.isListed(key))
+                ? CompletableFuture.completedFuture(view.entry(key))
+                : registry.find(key);
+    }
+
+    /** Executes a command on the primary stack. */
+    public CompletableFuture<WriteResult> write(RegistryCommand command) {
+        boolean removes =
+                command instanceof RegistryCommand.RemoveInstance
+                        || command instanceof RegistryCommand.RemoveService;
+        // whatever a Nacos 2.x server stored can be removed, whatever its name
+        if (!removes || !registry.isFinal()) {
+            checkStored(command.service());
+        }
+        return registry.write(command);
+    }
+
+    /** Removes a service that has no instances. */
+    public CompletableFuture<WriteResult> removeService(ServiceKey key) {
+        leases.run(table -> table.unlist(key));
+        return registry.find(key)
+                .thenCompose(
+                        stored ->
+                                stored.isPresent()
+                                        ? write(new RegistryCommand.RemoveService(key))
+                                        : CompletableFuture.completedFuture(DONE));
+    }
+
+    private void checkStored(ServiceKey key) {
+        InstanceRules.checkStored(key, registry.isFinal() ? Generation.V2 : Generation.V1);
+    }
+}

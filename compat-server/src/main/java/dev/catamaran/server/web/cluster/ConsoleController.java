@@ -1,0 +1,68 @@
+package dev.catamaran.server.web.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.server.member.MemberDirectory;
+import dev.catamaran.server.member.SelfFacts;
+import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.ops.Envelope;
+import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.web.Answers;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What probes and consoles ask of real servers (spec: jraft-groups 6.4), so that they may stay as
+ * they are when a member takes a server's place.
+ */
+@RestController
+public final class ConsoleController {
+
+    private static final int OK = 200;
+    private static final int FAILED = 500;
+
+    /** Letter by letter what 2.4 says. */
+    private static final String NOT_READY = "naming not in readiness";
+
+    private final Readiness readiness;
+    private final MemberDirectory members;
+
+    ConsoleController(Readiness readiness, MemberDirectory members) {
+        this.readiness = requireNonNull(readiness, "readiness is null");
+        this.members = requireNonNull(members, "members is null");
+    }
+
+    @GetMapping("/nacos/v1/console/health/liveness")
+    ResponseEntity<String> live() {
+        return Answers.text(OK, "OK");
+    }
+
+    @GetMapping("/nacos/v1/console/health/readiness")
+    ResponseEntity<String> ready() {
+        return readiness.ready() ? Answers.text(OK, "OK") : Answers.text(FAILED, NOT_READY);
+    }
+
+    @GetMapping("/nacos/v2/console/health/liveness")
+    ResponseEntity<String> live2() {
+        return Envelope.v2(Envelope.text("ok"));
+    }
+
+    /** Real servers hide the failure behind status 200, which no probe of Kubernetes looks into. */
+    @GetMapping("/nacos/v2/console/health/readiness")
+    ResponseEntity<String> ready2() {
+        return readiness.ready()
+                ? Envelope.v2(Envelope.text("ok"))
+                : Envelope.v2Failed(FAILED, Envelope.SERVER_ERROR, NOT_READY);
+    }
+
+    @GetMapping("/nacos/v1/console/server/state")
+    ResponseEntity<String> state() {
+        ObjectNode node = Forms.JSON.createObjectNode();
+        node.put("standalone_mode", members.addresses().size() == 1 ? "standalone" : "cluster");
+        node.putNull("function_mode");
+        node.put("version", SelfFacts.SPEAKS);
+        return Answers.json(node);
+    }
+}

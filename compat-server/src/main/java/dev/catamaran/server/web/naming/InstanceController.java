@@ -1,0 +1,197 @@
+package dev.catamaran.server.web.naming;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.registry.records.SwitchField;
+import dev.catamaran.server.client.Subscriber;
+import dev.catamaran.server.client.UdpPush;
+import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.Generation;
+import dev.catamaran.server.naming.InstanceListJson;
+import dev.catamaran.server.naming.InstanceRules;
+import dev.catamaran.server.naming.JsonFields;
+import dev.catamaran.server.naming.NamingService;
+import dev.catamaran.server.naming.Params;
+import dev.catamaran.server.naming.ServiceSnapshot;
+import dev.catamaran.server.naming.ServiceSnapshot.Selection;
+import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.LateAnswer;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The v1 calls about instances (spec: legacy-raft 8.1 to 8.3). */
+@RestController
+@RequestMapping("/nacos/v1/ns/instance")
+public final class InstanceController {
+    private static final int BEAT_OK = 10_200;
+    private static final int BEAT_NOT_FOUND = 20_404;
+
+    private final NamingService naming;
+    private final UdpPush udp;
+
+    InstanceController(NamingService naming, UdpPush udp) {
+        this.naming = naming;
+        this.udp = udp;
+    }
+
+    private boolean isEphemeral(Params params) {
+        return params.flag(naming.isEphemeralByDefault(), "ephemeral");
+    }
+
+    @PostMapping
+    void register(HttpServletRequest request, HttpServletResponse response) {
+        Params params = new Params(request);
+        answer(request, response, naming.register(params.instance(isEphemeral(params))));
+    }
+
+    @PutMapping
+    void update(HttpServletRequest request, HttpServletResponse response) {
+        Params params = new Params(request);
+        InstanceRecord instance = params.instance(isEphemeral(params));
+        if (params.javaClient() && naming.find(instance.key(), instance.ephemeral()).isEmpty()) {
+            throw BadRequest.illegal("instance not exist: " + instance.key().address());
+        }
+        answer(request, response, naming.update(instance));
+    }
+
+    @DeleteMapping
+    void deregister(HttpServletRequest request, HttpServletResponse response) {
+        Params params = new Params(request);
+        answer(request, response, naming.deregister(params.instanceKey(), isEphemeral(params)));
+    }
+
+    private static void answer(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            CompletableFuture<WriteResult> write) {
+        LateAnswer.send(request, response, write.thenApply(Answers::written));
+    }
+
+    @PutMapping("/beat")
+    void beat(HttpServletRequest request, HttpServletResponse response) {
+        Params params = new Params(request);
+        Optional<InstanceRecord> declared = params.find("beat").map(beat -> declared(params, beat));
+        InstanceKey key = declared.map(InstanceRecord::key).orElseGet(params::instanceKey);
+        LateAnswer.send(
+                request,
+                response,
+                naming.beat(key, declared).thenApply(InstanceController::beatAnswer));
+    }
+
+    /** The instance of a full heartbeat. It has no enabled flag. */
+    private static InstanceRecord declared(Params params, String json) {
+        JsonFields beat = new JsonFields(Forms.object(json, "beat"), "beat.");
+        String cluster =
+                beat.text("cluster").isEmpty()
+                        ? params.text("clusterName", "")
+                        : beat.text("cluster");
+        InstanceKey key =
+                InstanceRules.key(
+                        params.service(), beat.required("ip"), beat.requiredInt("port"), cluster);
+        return InstanceRules.checked(
+                new InstanceRecord(
+                        key,
+                        beat.number("weight", 1),
+                        true,
+                        true,
+                        true,
+                        beat.labels("metadata"),
+                        "",
+                        LegacyExtras.NONE));
+    }
+
+    private static ResponseEntity<String> beatAnswer(NamingService.BeatResult result) {
+        ObjectNode node = Forms.JSON.createObjectNode();
+        node.put("clientBeatInterval", result.intervalMs());
+        node.put("code", result.known() ? BEAT_OK : BEAT_NOT_FOUND);
+        if (result.known()) {
+            node.put("lightBeatEnabled", result.lightBeats());
+        }
+        return Answers.json(node);
+    }
+
+    @GetMapping
+    ResponseEntity<String> show(HttpServletRequest request) {
+        InstanceKey key = new Params(request).instanceKey();
+        return Answers.json(detail(naming.view().entry(key.service()), key, naming.generation()));
+    }
+
+    /** The body of {@code GET /instance}. */
+    public static ObjectNode detail(
+            Optional<ServiceEntry> entry, InstanceKey key, Generation generation) {
+        if (entry.isEmpty()) {
+            throw BadRequest.notFound(
+                    "no service " + key.service().grouped() + " found!", generation);
+        }
+        InstanceRecord found = entry.get().instances().get(key);
+        if (found == null) {
+            throw BadRequest.notFound("no matched ip found!", generation);
+        }
+        ObjectNode node = Forms.JSON.createObjectNode();
+        node.put("service", key.service().grouped());
+        node.put("ip", key.ip());
+        node.put("port", key.port());
+        node.put("clusterName", key.cluster());
+        node.put("weight", found.weight());
+        node.put("healthy", found.healthy());
+        node.put("instanceId", found.instanceId());
+        node.set("metadata", Forms.labels(found.metadata()));
+        return node;
+    }
+
+    @GetMapping("/list")
+    ResponseEntity<String> list(HttpServletRequest request) {
+        Params params = new Params(request);
+        ServiceSnapshot snapshot = naming.view().snapshot(params.service());
+        int udpPort = params.find("udpPort").isPresent() ? params.requiredInt("udpPort") : 0;
+        boolean pushed =
+                udpPort > 0
+                        && udp.subscribe(
+                                snapshot,
+                                selection(params).clusters(),
+                                new Subscriber(
+                                        requireNonNull(request.getRemoteAddr()),
+                                        udpPort,
+                                        params.agent(),
+                                        params.text("app", "")),
+                                params.text("clientIP", ""));
+        long cacheMs =
+                naming.switches()
+                        .whole(
+                                pushed
+                                        ? SwitchField.DEFAULT_PUSH_CACHE_MILLIS
+                                        : SwitchField.DEFAULT_CACHE_MILLIS);
+        return Answers.json(list(snapshot, params, cacheMs));
+    }
+
+    /** The body of {@code GET /instance/list}. */
+    public static ObjectNode list(ServiceSnapshot snapshot, Params params, long cacheMs) {
+        return params.flag(false, "isCheck")
+                ? Forms.JSON.createObjectNode()
+                : InstanceListJson.http(
+                        snapshot, selection(params), cacheMs, System.currentTimeMillis());
+    }
+
+    private static Selection selection(Params params) {
+        return new Selection(
+                Params.bounded("clusters", params.text("clusters", "")),
+                params.flag(false, "healthyOnly"),
+                params.javaClient());
+    }
+}
