@@ -10,11 +10,13 @@ import dev.catamaran.tool.records.SomeRecords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class LiveRegistryTest {
 
     private static final RecordSet RICH = SomeRecords.rich();
