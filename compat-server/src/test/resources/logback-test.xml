@@ -8,6 +8,7 @@
   <logger name="com.alipay.sofa.jraft" level="OFF"/>
   <!-- a member that is stopped breaks its streams; said once per stream, with a trace -->
   <logger name="io.grpc" level="OFF"/>
+  <logger name="dev.catamaran.server.lease" level="WARN"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

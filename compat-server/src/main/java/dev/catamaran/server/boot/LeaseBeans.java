@@ -20,6 +20,7 @@ import dev.catamaran.server.lease.distro.HttpDistroExporter;
 import dev.catamaran.server.lease.distro.HttpDistroImporter;
 import dev.catamaran.server.lease.distro.OwnerForwarder;
 import dev.catamaran.server.member.HttpMemberClient;
+import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.meter.Meter;
@@ -141,6 +142,7 @@ class LeaseBeans {
 
     @Bean
     LeaseLifecycle leaseLifecycle(
+            MemberReporter reporter,
             LeaseNode node,
             ClientConnections connections,
             LeaseService leases,
@@ -153,6 +155,7 @@ class LeaseBeans {
                     grpc.withdrawConnections();
                 };
         return new LeaseLifecycle(
+                reporter,
                 node,
                 new ConnectionDrain(connections, leases, topology, lastExport, node::isFlushed));
     }

@@ -2,21 +2,29 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.server.client.ConnectionDrain;
 import dev.catamaran.server.lease.LeaseNode;
+import dev.catamaran.server.member.MemberReporter;
 import org.springframework.context.SmartLifecycle;
 
-/** Loads the leases after the HTTP port has opened, and drains the clients before it closes. */
+/**
+ * Announces the member and loads the leases after the HTTP port has opened, and drains the clients
+ * before it closes. Nacos servers forward their clients' calls to a member from its first report
+ * on.
+ */
 final class LeaseLifecycle implements SmartLifecycle {
+    private final MemberReporter reporter;
     private final LeaseNode node;
     private final ConnectionDrain drain;
     private volatile boolean running;
 
-    LeaseLifecycle(LeaseNode node, ConnectionDrain drain) {
+    LeaseLifecycle(MemberReporter reporter, LeaseNode node, ConnectionDrain drain) {
+        this.reporter = reporter;
         this.node = node;
         this.drain = drain;
     }
 
     @Override
     public void start() {
+        reporter.start();
         node.start();
         running = true;
     }

@@ -123,7 +123,7 @@ class MemberApplication {
         properties.put("server.tomcat.max-http-form-post-size", "4MB");
         properties.put("server.tomcat.threads.max", "64");
         properties.put("server.tomcat.threads.min-spare", "4");
-        properties.put("server.tomcat.max-connections", "4096");
+        properties.put("server.tomcat.max-connections", "16384");
         properties.put("server.tomcat.accept-count", "256");
         // the default closes a connection after 100 calls, which members make in a second
         properties.put("server.tomcat.max-keep-alive-requests", "10000");

@@ -5,7 +5,6 @@ import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberList;
-import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.RealServers;
 import dev.catamaran.server.member.Strangers;
@@ -168,7 +167,6 @@ class StackBeans {
                         work.reads()::load,
                         work.loop()::start,
                         work.archiver()::start,
-                        work.reporter()::start,
                         raft::found,
                         work.list()::start,
                         raft::keepVoters,
@@ -211,7 +209,6 @@ class StackBeans {
             Mirror mirror,
             JudgementLoop loop,
             LegacyArchiver archiver,
-            MemberReporter reporter,
             MemberBeans.ListWatch list,
             HealthBeans.Begin checks,
             QuarantineWatch quarantine,
@@ -224,7 +221,6 @@ class StackBeans {
                 mirror,
                 loop,
                 archiver,
-                reporter,
                 list,
                 checks,
                 quarantine,
@@ -323,7 +319,6 @@ class StackBeans {
             Mirror mirror,
             JudgementLoop loop,
             LegacyArchiver archiver,
-            MemberReporter reporter,
             MemberBeans.ListWatch list,
             HealthBeans.Begin checks,
             QuarantineWatch quarantine,

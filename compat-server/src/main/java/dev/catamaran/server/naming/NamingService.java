@@ -111,6 +111,12 @@ public final class NamingService {
 
     private CompletableFuture<WriteResult> unlessStale(
             Supplier<CompletableFuture<WriteResult>> write) {
+        if (forwarder.isStarting()) {
+            return CompletableFuture.completedFuture(
+                    new WriteResult.NotNow(
+                            "this member is loading its ephemeral instances; ask another, or"
+                                    + " again"));
+        }
         try {
             return registry.staleRequest().map(CompletableFuture::completedFuture).orElseGet(write);
         } catch (LeaseLimits.ExceededException exceeded) {

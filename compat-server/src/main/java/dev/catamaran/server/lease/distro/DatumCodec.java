@@ -155,6 +155,11 @@ final class DatumCodec {
 
     /** Whether a list has a checksum. Nacos 1.2 and older drop its leading zeros. */
     static boolean hasChecksum(List<InstanceRecord> instances, String checksum) {
+        return checksum(instances)
+                .equals("0".repeat(Math.max(0, 32 - checksum.length())) + checksum);
+    }
+
+    static String checksum(Collection<InstanceRecord> instances) {
         StringBuilder text = new StringBuilder();
         for (InstanceRecord instance :
                 instances.stream().sorted(Comparator.comparing(DatumCodec::sortKey)).toList()) {
@@ -177,9 +182,7 @@ final class DatumCodec {
         }
         try {
             byte[] md5 = MessageDigest.getInstance("MD5").digest(text.toString().getBytes(UTF_8));
-            return HexFormat.of()
-                    .formatHex(md5)
-                    .equals("0".repeat(Math.max(0, 32 - checksum.length())) + checksum);
+            return HexFormat.of().formatHex(md5);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has MD5", e);
         }

@@ -62,7 +62,9 @@ public final class HttpDistroImporter implements LeaseNode.Adapter {
     }
 
     /**
-     * Takes the body of {@code PUT /distro/datum}.
+     * Takes the body of {@code PUT /distro/datum}. It does not name its sender, which may have just
+     * inherited the service and dropped live instances before this member noticed the change. So
+     * additions count at once, and for the rest the owner is asked.
      *
      * @return the number of datums in it
      * @throws DecodeException if it is malformed; nothing was changed then
@@ -70,8 +72,23 @@ public final class HttpDistroImporter implements LeaseNode.Adapter {
     public int receive(byte[] body) {
         Map<ServiceKey, Collection<InstanceRecord>> lists = DatumCodec.decode(body);
         Topology now = topology.get();
-        // the message does not name its sender
-        lists.forEach((service, list) -> report(now.owner(service).address(), service, list));
+        Map<Topology.Server, List<ServiceKey>> doubtful = new LinkedHashMap<>();
+        lists.forEach(
+                (service, list) -> {
+                    Topology.Server owner = now.owner(service);
+                    boolean agrees =
+                            leases.call(
+                                    table -> {
+                                        table.reports()
+                                                .service(owner.address(), service, list, true);
+                                        return DatumCodec.checksum(table.instances(service))
+                                                .equals(DatumCodec.checksum(list));
+                                    });
+                    if (!agrees && owner.isNacos()) {
+                        doubtful.computeIfAbsent(owner, server -> new ArrayList<>()).add(service);
+                    }
+                });
+        doubtful.forEach((owner, services) -> pull(owner.address(), services));
         return lists.size();
     }
 
@@ -116,7 +133,8 @@ public final class HttpDistroImporter implements LeaseNode.Adapter {
                 });
         for (ServiceKey service : leases.call(LeaseTable::services)) {
             if (!checksums.containsKey(service) && now.owner(service).address().equals(source)) {
-                report(source, service, List.of());
+                // the source may have given the service up before this member noticed a change
+                leases.run(table -> table.reports().service(source, service, List.of(), true));
             }
         }
         if (!differing.isEmpty() && pulling.add(source)) {

@@ -45,6 +45,9 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
     /** Shorter than the two seconds for which a Nacos server waits when it forwards to this one. */
     private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
+    /** Nacos takes 8 KiB for the request line and the headers together. */
+    private static final int MAX_QUERY = 6_000;
+
     private static final long RETRY_MS = 1_000;
 
     /** After this, the next heartbeat or the owner's timeout repairs what a write could not. */
@@ -139,6 +142,17 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
             owner.ifPresent(server -> sendBeat(server, key));
         }
         return CompletableFuture.completedFuture(beat != LeaseTable.Beat.UNKNOWN);
+    }
+
+    /**
+     * Whether clients should write at another member for now. A starting member passes writes on
+     * late. Beside Nacos servers it takes them all the same, because they send it its share.
+     */
+    public boolean isStarting() {
+        Topology now = topology.get();
+        return leases.status() == LeaseService.Status.LOADING
+                && !now.speaks(Dialect.HTTP)
+                && !now.speaks(Dialect.GRPC);
     }
 
     /** Has the owner told of an operator's edit, which Nacos keeps in the instance itself. */
@@ -301,7 +315,16 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
                                 instance.enabled(),
                                 instance.healthy(),
                                 encode(DatumCodec.JSON.writeValueAsString(instance.metadata())));
-        return send(owner, "POST", INSTANCE + "?" + identity(instance.key()), form.getBytes(UTF_8));
+        String path = INSTANCE + "?" + identity(instance.key());
+        if (path.length() + form.length() <= MAX_QUERY) {
+            return send(owner, "POST", path + "&" + form, NO_BODY);
+        }
+        // Nacos 1.x ignores the form of a POST, but reads that of a PUT and registers the instance
+        return send(
+                owner,
+                owner.dialect() == Dialect.HTTP ? "PUT" : "POST",
+                path,
+                form.getBytes(UTF_8));
     }
 
     /** The owner's answer; empty if there is none. */

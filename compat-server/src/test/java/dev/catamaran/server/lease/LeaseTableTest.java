@@ -1,0 +1,273 @@
+package dev.catamaran.server.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.lease.LeaseTable.Beat;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules of single leases. Clusters under faults are in the simulation. */
+class LeaseTableTest {
+    private static final ServiceKey ORDERS = ServiceKey.of("", "", "orders");
+    private static final InstanceKey KEY = new InstanceKey(ORDERS, "10.0.0.1", 80, "");
+    private static final String NACOS = "10.0.0.9:8848";
+
+    private final LeaseTable table =
+            new LeaseTable("a", new LeaseLimits(2_000, 3, 1 << 20, 10_000));
+    private long now;
+    private boolean checksEnabled = true;
+    private boolean nacosOwns;
+
+    private static InstanceRecord instance(
+            InstanceKey key, double weight, boolean enabled, Map<String, String> metadata) {
+        return new InstanceRecord(
+                key, weight, enabled, true, true, new TreeMap<>(metadata), "", LegacyExtras.NONE);
+    }
+
+    private static InstanceRecord plain(int port) {
+        return instance(new InstanceKey(ORDERS, "10.0.0.1", port, ""), 1, true, Map.of());
+    }
+
+    private void pass(long ms) {
+        for (long until = now + ms; now < until; ) {
+            now += 250;
+            sweep();
+        }
+    }
+
+    private void sweep() {
+        table.advance(now, now);
+        table.sweep(
+                new LeaseTimers.Conditions(
+                        checksEnabled, Set.of(), Set.of(), key -> nacosOwns, Set.of()));
+    }
+
+    private String state() {
+        return table.instance(KEY)
+                .map(one -> one.healthy() ? "healthy" : "unhealthy")
+                .orElse("gone");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"x, x, 15000, 30000", "3000, 4000, 3000, 4000"})
+    void turnsUnhealthyAndGoesAsItsMetadataSays(
+            String unhealthy, String expiry, long unhealthyMs, long expiryMs) {
+        table.register(
+                instance(
+                        KEY,
+                        1,
+                        true,
+                        Map.of(
+                                LeaseTimeouts.UNHEALTHY_KEY,
+                                unhealthy,
+                                LeaseTimeouts.EXPIRY_KEY,
+                                expiry)));
+
+        pass(unhealthyMs - 250);
+        assertThat(state()).isEqualTo("healthy");
+        pass(expiryMs - unhealthyMs);
+        assertThat(state()).isEqualTo("unhealthy");
+        pass(250);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void aLightBeatRevivesAnExpiredLeaseWithItsFieldsForThreeMinutes() {
+        InstanceRecord declared = instance(KEY, 7, false, Map.of("k", "v"));
+        table.register(declared);
+        pass(200_000);
+
+        assertThat(table.beat(KEY, false)).isEqualTo(Beat.RENEWED);
+        assertThat(table.instance(KEY)).contains(declared);
+
+        pass(211_000);
+        assertThat(table.beat(KEY, false)).isEqualTo(Beat.UNKNOWN);
+    }
+
+    @Test
+    void aBeatThatWasUnderWayDoesNotUndoADeregistration() {
+        table.register(plain(80));
+        table.deregister(KEY);
+
+        assertThat(table.beat(KEY, false)).isEqualTo(Beat.LATE);
+        pass(5_000);
+        assertThat(table.beat(KEY, false)).isEqualTo(Beat.UNKNOWN);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void neitherAStallNorDisabledChecksCountAsSilence() {
+        table.register(plain(80));
+        pass(10_000);
+        now += 600_000;
+        sweep();
+        checksEnabled = false;
+        pass(600_000);
+        checksEnabled = true;
+
+        pass(4_500);
+        assertThat(state()).isEqualTo("healthy");
+        pass(500);
+        assertThat(state()).isEqualTo("unhealthy");
+    }
+
+    @Test
+    void anOverrideOutlastsARepeatedRegistrationButNotANewDeclaration() {
+        table.register(instance(KEY, 1, true, Map.of("zone", "a", "old", "x")));
+        table.edit(instance(KEY, 5, false, Map.of("zone", "b")));
+
+        table.register(instance(KEY, 1, true, Map.of("zone", "a", "old", "x")));
+        assertThat(table.instance(KEY)).contains(instance(KEY, 5, false, Map.of("zone", "b")));
+
+        table.register(instance(KEY, 2, true, Map.of("zone", "c", "old", "x")));
+        table.register(instance(KEY, 1, true, Map.of("zone", "a", "old", "x")));
+        assertThat(table.instance(KEY)).contains(instance(KEY, 1, false, Map.of("zone", "a")));
+
+        table.deregister(KEY);
+        pass(61_000);
+        table.register(plain(80));
+        assertThat(table.instance(KEY)).contains(plain(80));
+    }
+
+    @Test
+    void aDeregistrationAlsoEndsWhatThePreviousConnectionHeld() {
+        table.connected("old");
+        table.publish("old", ORDERS, List.of(plain(80)));
+        table.disconnected("old", LeaseTable.RECONNECT_MS);
+        table.connected("new");
+        assertThat(state()).isEqualTo("healthy");
+
+        table.withdraw("new", KEY);
+
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void aNacosOwnerKeepsAnInstanceAliveAndLeavesItAFullTimeout() {
+        nacosOwns = true;
+        table.reports().service(NACOS, ORDERS, List.of(plain(80)), false);
+        pass(100_000);
+        nacosOwns = false;
+
+        pass(14_500);
+        assertThat(state()).isEqualTo("healthy");
+        pass(15_500);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void aNacosOwnersRemovalWaitsOnlyForARecentWriteOrWhileOwnershipMoves() {
+        nacosOwns = true;
+        table.register(plain(80));
+        table.reports().service(NACOS, ORDERS, List.of(), false);
+        assertThat(state()).isEqualTo("healthy");
+
+        pass(5_000);
+        table.reports().service(NACOS, ORDERS, List.of(), true);
+        pass(14_000);
+        assertThat(state()).isEqualTo("healthy");
+
+        table.reports().service(NACOS, ORDERS, List.of(), false);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void theEchoOfAProxiedConnectionIsNoLeaseButAnEditInItIsAnOverride() {
+        nacosOwns = true;
+        table.connected("c");
+        table.publish("c", ORDERS, List.of(plain(80)));
+        pass(5_000);
+
+        table.reports().service(NACOS, ORDERS, List.of(instance(KEY, 1, false, Map.of())), false);
+
+        assertThat(table.clients()).containsExactly("c");
+        assertThat(table.instance(KEY).orElseThrow().enabled()).isFalse();
+    }
+
+    @Test
+    void refusesPastEachLimitAndChangesNothing() {
+        table.connected("c");
+        table.publish("c", ORDERS, List.of(plain(1)));
+
+        assertThatThrownBy(
+                        () ->
+                                table.publish(
+                                        "c",
+                                        ORDERS,
+                                        List.of(plain(2), plain(3), plain(4), plain(5))))
+                .hasMessageContaining("one connection may hold 3 instances");
+        assertThatThrownBy(
+                        () ->
+                                table.register(
+                                        instance(KEY, 1, true, Map.of("k", "v".repeat(2_000)))))
+                .hasMessageContaining("metadata of 10.0.0.1:80");
+        assertThat(table.instances(ORDERS)).containsExactly(plain(1));
+
+        assertThatThrownBy(
+                        () ->
+                                IntStream.range(100, 200)
+                                        .forEach(port -> table.register(plain(port))))
+                .hasMessageContaining("give it a larger heap");
+        table.register(plain(100));
+        assertThat(table.bytes()).isLessThanOrEqualTo(10_000);
+    }
+
+    /** Batches travel as JSON here, so this also covers the wire form. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    void mergingGivesOneResultInAnyOrderAndHoweverOften(long seed) {
+        Random random = new Random(seed);
+        List<byte[]> batches = new ArrayList<>();
+        for (String name : List.of("x", "y", "z")) {
+            LeaseTable writer = new LeaseTable(name, LeaseLimits.forHeap(1 << 30));
+            writer.exchange().setPeers(List.of("reader"));
+            for (int step = 0; step < 20; step++) {
+                writer.advance(0, random.nextInt(1_000));
+                InstanceRecord one =
+                        instance(
+                                plain(random.nextInt(5)).key(),
+                                random.nextInt(9),
+                                true,
+                                Map.of("名", "\ud83d"));
+                switch (random.nextInt(4)) {
+                    case 0 -> writer.deregister(one.key());
+                    case 1 -> writer.edit(one);
+                    default -> writer.register(one);
+                }
+                batches.add(
+                        HttpLeaseTransport.JSON.writeValueAsBytes(
+                                writer.exchange().nextBatch("reader", true, false)));
+            }
+        }
+        List<InstanceRecord> expected = merged(batches);
+
+        batches.addAll(List.copyOf(batches));
+        Collections.shuffle(batches, random);
+
+        assertThat(merged(batches)).isEqualTo(expected);
+    }
+
+    private static List<InstanceRecord> merged(List<byte[]> batches) {
+        LeaseTable reader = new LeaseTable("reader", LeaseLimits.forHeap(1 << 30));
+        batches.forEach(
+                json ->
+                        HttpLeaseTransport.answer(
+                                json, batch -> reader.exchange().receive(batch, true)));
+        return reader.instances(ORDERS);
+    }
+}

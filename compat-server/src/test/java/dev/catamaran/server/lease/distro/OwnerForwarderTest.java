@@ -1,0 +1,100 @@
+package dev.catamaran.server.lease.distro;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseTable;
+import dev.catamaran.server.lease.LoadedLeases;
+import dev.catamaran.server.lease.Topology;
+import dev.catamaran.server.lease.Topology.Dialect;
+import dev.catamaran.server.member.MemberClient.MemberResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a member sends to the Nacos server that owns an instance. */
+class OwnerForwarderTest {
+    private static final String SELF = "127.0.0.1:1";
+    private static final InstanceKey KEY =
+            new InstanceKey(ServiceKey.of("", "", "orders"), "127.0.0.9", 80, "");
+
+    private final LeaseService leases = LoadedLeases.of(SELF);
+    private final List<String> requests = new ArrayList<>();
+    private MemberResponse response = new MemberResponse(200, "ok".getBytes(UTF_8));
+
+    private OwnerForwarder forwarder(Dialect dialect) {
+        Topology topology =
+                new Topology(
+                        SELF,
+                        List.of(
+                                new Topology.Server(
+                                        "127.0.0.2:1", dialect, true, false, true, false)));
+        return new OwnerForwarder(
+                leases,
+                () -> topology,
+                (method, address, path, type, body, timeout) -> {
+                    requests.add(method + " " + path + " | " + new String(body, UTF_8));
+                    return CompletableFuture.completedFuture(response);
+                });
+    }
+
+    private static InstanceRecord instance(String label) {
+        return new InstanceRecord(
+                KEY,
+                3,
+                false,
+                true,
+                true,
+                new TreeMap<>(Map.of("k", label)),
+                "",
+                LegacyExtras.NONE);
+    }
+
+    /** Nacos 1.x consumes the body of a POST before it reads the parameters, and takes defaults. */
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP, 1, POST.*enabled=false.* \\| ",
+        "HTTP, 9000, PUT.* \\| .*enabled=false.*",
+        "GRPC, 9000, POST.* \\| .*enabled=false.*"
+    })
+    void sendsTheFieldsWhereTheOwnerReadsThem(Dialect dialect, int length, String form) {
+        forwarder(dialect).register(instance("v".repeat(length))).join();
+
+        assertThat(requests).singleElement().asString().matches(form + " ?");
+    }
+
+    @Test
+    void anInstanceThatTheOwnerRefusesIsNotRegistered() {
+        response = new MemberResponse(400, "caused: too much metadata;".getBytes(UTF_8));
+
+        assertThat(forwarder(Dialect.GRPC).register(instance("v")).join())
+                .contains("caused: too much metadata;");
+        assertThat(leases.call(LeaseTable::size)).isZero();
+    }
+
+    @Test
+    void aWriteThatTheOwnerDoesNotTakeCountsAndIsRepeated() {
+        OwnerForwarder forwarder = forwarder(Dialect.HTTP);
+        response =
+                new MemberResponse(
+                        400, "receive invalid redirect request from peer".getBytes(UTF_8));
+        assertThat(forwarder.register(instance("v")).join()).isEmpty();
+        assertThat(leases.call(LeaseTable::size)).isEqualTo(1);
+
+        response = new MemberResponse(200, "ok".getBytes(UTF_8));
+        forwarder.tick();
+
+        assertThat(requests).hasSize(2).containsOnly(requests.get(0));
+        assertThat(forwarder.isFlushed()).isTrue();
+    }
+}
