@@ -3,6 +3,7 @@ package dev.catamaran.it.raft;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.util.Optional;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
@@ -34,7 +35,12 @@ final class LoadConnection implements AutoCloseable {
 
     /** Posts to a path with its query; whether the answer is {@code ok}. Repeats nothing. */
     boolean post(String target) {
-        ClassicHttpRequest request = new BasicClassicHttpRequest("POST", null, null, target);
+        return send("POST", target).filter("ok"::equals).isPresent();
+    }
+
+    /** Sends a request without a body, once; returns the answer's body if its status is 200. */
+    Optional<String> send(String method, String target) {
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, target);
         request.addHeader(HttpHeaders.HOST, server.getAuthority());
         request.addHeader(HttpHeaders.CONTENT_LENGTH, "0");
         try {
@@ -53,10 +59,10 @@ final class LoadConnection implements AutoCloseable {
                     request, response, HttpCoreContext.create())) {
                 close();
             }
-            return response.getCode() == 200 && text.equals("ok");
+            return response.getCode() == 200 ? Optional.of(text) : Optional.empty();
         } catch (IOException | HttpException unanswered) {
             close();
-            return false;
+            return Optional.empty();
         }
     }
 
