@@ -47,6 +47,7 @@
     <hessian.version>4.0.66</hessian.version>
     <picocli.version>4.7.7</picocli.version>
     <nacos-client.version>1.4.7</nacos-client.version>
+    <nacos-client-2.version>2.5.1</nacos-client-2.version>
     <failsafe.version>3.3.2</failsafe.version>
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
@@ -77,7 +78,7 @@
 
     <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
          Add every new package: separate the names with | and use no spaces or line breaks. -->
-    <nullaway.packages>server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin</nullaway.packages>
+    <nullaway.packages>server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.applications</nullaway.packages>
     <lint.args>-Xlint:all,-processing,-serial,-classfile,-path</lint.args>
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</errorprone.args>
     <!-- NullAway would check every @NullMarked package, so all that are not listed above are

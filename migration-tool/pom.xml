@@ -36,6 +36,12 @@
       <groupId>com.alibaba.nacos</groupId>
       <artifactId>nacos-client</artifactId>
     </dependency>
+    <!-- the only library of the 2.x client (see nacos-client-2 below) that 1.4 does not bring -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
@@ -169,6 +175,33 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- The 2.x client has the class names of 1.4, so it stays off the class path: see
+               dev.catamaran.tool.applications.ClientLibraries. -->
+          <execution>
+            <id>nacos-client-2</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-client</artifactId>
+                  <version>${nacos-client-2.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-auth-plugin</artifactId>
+                  <version>${nacos-client-2.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <!-- a newer version replaces the jar instead of lying beside it -->
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/lib/nacos-client-2</outputDirectory>
             </configuration>
           </execution>
           <!-- every line of RocksDB that a real server has, for the tests -->

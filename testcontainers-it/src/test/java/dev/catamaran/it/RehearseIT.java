@@ -58,8 +58,13 @@ class RehearseIT {
         assertThat(report.path("resurrected").asLong(-1)).isZero();
         assertThat(report.path("duplicated").asLong(-1)).isZero();
         assertThat(report.path("acknowledged").asLong()).isGreaterThan(500);
-        assertThat(report.path("steps").size()).isEqualTo(20);
-        assertThat(Files.readString(page)).contains("<svg");
+        assertThat(report.path("steps").size()).isEqualTo(22);
+        JsonNode applications = report.path("applications");
+        // 220 at the start, and more for each provider that was replaced
+        assertThat(applications.path("instances").asLong()).isGreaterThan(300);
+        assertThat(applications.path("missed").asLong(-1)).isZero();
+        assertThat(applications.path("stale").asLong(-1)).isZero();
+        assertThat(Files.readString(page)).contains("<svg", "<polygon class=\"visible\"");
     }
 
     @Test

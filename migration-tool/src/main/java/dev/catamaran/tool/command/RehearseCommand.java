@@ -42,7 +42,10 @@ import picocli.CommandLine.Spec;
                     + " LEGACY -> MIRRORING -> JRAFT -> (downgrade) MIRRORING -> JRAFT -> FINALIZED"
                     + " while writing and reading. One member is killed (kill -9) and restarted in"
                     + " each phase, the leader of the primary stack once in MIRRORING and once"
-                    + " during a switch. Every call is recorded and every record judged."
+                    + " during a switch. Every call is recorded and every record judged.",
+            "",
+            "Meanwhile applications on Nacos 1.4 and 2.5 clients start, stop and die. No consumer"
+                    + " may miss a live ephemeral instance, or list an ended one past its deadline."
         },
         footer = {
             "",
@@ -50,8 +53,8 @@ import picocli.CommandLine.Spec;
             "  catamaran rehearse --from /backup/nacos-1 /backup/nacos-2 \\",
             "      --report rehearsal.html",
             "",
-            "Exit codes: 0 nothing was lost, 1 something was lost or a step failed,",
-            "2 wrong usage, 3 refused (nothing was started)."
+            "Exit codes: 0 nothing was lost, 1 something was lost, missed or stale, or a",
+            "step failed, 2 wrong usage, 3 refused (nothing was started)."
         })
 final class RehearseCommand implements Callable<Integer> {
 

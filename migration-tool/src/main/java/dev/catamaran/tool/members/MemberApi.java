@@ -5,7 +5,10 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.records.RecordReader;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
@@ -23,6 +26,7 @@ import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -116,6 +120,41 @@ public final class MemberApi implements AutoCloseable {
         request.setEntity(new StringEntity(body, ContentType.APPLICATION_JSON));
         return send(request);
     }
+
+    /**
+     * The instances that the member lists for a service of the default namespace, as a map from
+     * {@code ip:port} to health.
+     *
+     * @throws IOException if the member does not answer, or not with a list
+     */
+    public Map<String, Boolean> health(String member, String group, String service)
+            throws IOException {
+        String name = URLEncoder.encode(group + "@@" + service, StandardCharsets.UTF_8);
+        Reply reply =
+                send(
+                        new HttpGet(
+                                "http://"
+                                        + member
+                                        + "/nacos/v1/ns/instance/list?serviceName="
+                                        + name));
+        if (!reply.isOk()) {
+            throw new IOException(member + " answered " + reply.status() + ": " + reply.text());
+        }
+        try {
+            List<Host> hosts = json.readValue(reply.text(), InstanceList.class).hosts();
+            Map<String, Boolean> health = new HashMap<>();
+            for (Host host : hosts == null ? List.<Host>of() : hosts) {
+                health.put(host.ip() + ":" + host.port(), host.healthy());
+            }
+            return health;
+        } catch (JacksonException e) {
+            throw new IOException(member + " answered no instance list: " + reply.text(), e);
+        }
+    }
+
+    private record InstanceList(@Nullable List<Host> hosts) {}
+
+    private record Host(String ip, int port, boolean healthy) {}
 
     private Reply get(String member, String path) throws IOException {
         return send(new HttpGet("http://" + member + BASE + path));

@@ -12,12 +12,13 @@ public final class RehearsalPlan {
     /**
      * The whole ladder, up, down and up again, to the end: in every phase one member is killed, in
      * MIRRORING also the leader of the primary stack, and once such a leader during a switch. Each
-     * phase ends with a checkpoint.
+     * phase ends with a checkpoint. Applications run throughout.
      */
     public static List<Step> full() {
         List<Step> steps = new ArrayList<>();
         steps.add(new Step.StartMembers());
         steps.add(new Step.StartLoad());
+        steps.add(new Step.StartApplications());
         steps.add(new Step.KillMember(Step.Victim.FOLLOWER));
         steps.add(new Step.Checkpoint(false));
         steps.add(new Step.Move(Phase.MIRRORING, false, false));
@@ -30,6 +31,7 @@ public final class RehearsalPlan {
         steps.add(new Step.Move(Phase.FINALIZED, false, false));
         steps.add(new Step.KillMember(Step.Victim.FOLLOWER));
         steps.add(new Step.Checkpoint(true));
+        steps.add(new Step.JudgeApplications());
         return List.copyOf(steps);
     }
 

@@ -28,6 +28,22 @@ public sealed interface Step {
         }
     }
 
+    /** Starts providers and consumers of ephemeral instances on the 1.x and 2.x clients. */
+    record StartApplications() implements Step {
+        @Override
+        public String title() {
+            return "start applications on 1.x and 2.x clients";
+        }
+    }
+
+    /** Stops replacing providers and waits until every ephemeral instance can be judged. */
+    record JudgeApplications() implements Step {
+        @Override
+        public String title() {
+            return "wait for the last expiry, judge what consumers saw";
+        }
+    }
+
     /** Ends one member with kill -9, starts it again on its home, waits until it serves. */
     record KillMember(Victim victim) implements Step {
         public KillMember {

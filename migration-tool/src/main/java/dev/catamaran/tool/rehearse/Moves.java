@@ -4,6 +4,7 @@ import dev.catamaran.history.Call;
 import dev.catamaran.history.History;
 import dev.catamaran.history.Outcome;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.applications.Outage;
 import dev.catamaran.tool.members.ClusterStatus;
 import dev.catamaran.tool.members.MemberApi;
 import dev.catamaran.tool.members.MemberProcess;
@@ -102,6 +103,7 @@ final class Moves {
     String hurt(Step.HurtMember step) throws StepFailed {
         waiting.rest(dwellMs);
         MemberProcess member = find(step.victim());
+        long fromMs = seen.nowMs();
         try {
             step.harm().begin(member);
             try {
@@ -109,6 +111,7 @@ final class Moves {
                 waiting.rest(step.forMs());
             } finally {
                 step.harm().end(member);
+                seen.outage(new Outage(member.address(), fromMs, seen.nowMs() - fromMs));
             }
         } catch (IOException e) {
             throw new StepFailed(member.address() + " was not to be hurt: " + e.getMessage());
@@ -121,6 +124,7 @@ final class Moves {
 
     private void kill(MemberProcess member) {
         member.kill();
+        seen.outage(Outage.killed(member.address(), seen.nowMs()));
         seen.mark(Timeline.Mark.Kind.KILL, "kill " + port(member));
     }
 

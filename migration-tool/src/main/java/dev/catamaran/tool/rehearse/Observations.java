@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rehearse;
 
+import dev.catamaran.tool.applications.Outage;
 import dev.catamaran.tool.members.ClusterStatus;
 import dev.catamaran.tool.members.MemberProcess;
 import dev.catamaran.tool.report.MemberReport;
@@ -20,6 +21,7 @@ final class Observations {
     private final LongSupplier nanoClock;
     private final List<Sample> samples = new ArrayList<>();
     private final List<Timeline.Mark> marks = new ArrayList<>();
+    private final List<Outage> outages = new ArrayList<>();
     private final Map<String, List<Long>> readyMs = new HashMap<>();
     private final Map<String, Long> residentKib = new HashMap<>();
 
@@ -37,6 +39,14 @@ final class Observations {
 
     synchronized void mark(Timeline.Mark.Kind kind, String text) {
         marks.add(new Timeline.Mark(nowMs(), kind, text));
+    }
+
+    synchronized void outage(Outage outage) {
+        outages.add(outage);
+    }
+
+    synchronized List<Outage> outages() {
+        return List.copyOf(outages);
     }
 
     synchronized void sample(ClusterStatus status) {

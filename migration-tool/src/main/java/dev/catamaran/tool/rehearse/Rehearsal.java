@@ -8,6 +8,8 @@ import dev.catamaran.history.History;
 import dev.catamaran.history.HistoryChecker;
 import dev.catamaran.history.Pause;
 import dev.catamaran.history.Story;
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.applications.ApplicationReport;
 import dev.catamaran.tool.members.Fleet;
 import dev.catamaran.tool.members.MemberApi;
 import dev.catamaran.tool.members.MemberProcess;
@@ -20,6 +22,7 @@ import dev.catamaran.tool.writers.Load;
 import dev.catamaran.tool.writers.LoadSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -44,6 +47,7 @@ public final class Rehearsal {
     private final HistoryChecker checker = new HistoryChecker(LATE_NS);
     private final List<Ledger.Taken> taken = new ArrayList<>();
     private final BaseCheck base;
+    private final ApplicationSteps applications;
 
     /**
      * A rehearsal that has not begun.
@@ -59,13 +63,16 @@ public final class Rehearsal {
         this.seen = new Observations(clock);
         this.waiting = new Waiting(clock);
         this.base = new BaseCheck(settings.base());
+        this.applications = new ApplicationSteps(fleet.addresses(), waiting, seen);
     }
 
     /** Plays all steps, or as many as can be taken. Members that run at the end go on running. */
     public RehearsalReport play(List<Step> steps) {
         try (MemberApi api = new MemberApi();
                 MemberApi watchApi = new MemberApi();
-                Load load = load()) {
+                ClosedPort probed = ClosedPort.reserve();
+                Load load = load(probed.number());
+                applications) {
             Cluster cluster = new Cluster(fleet, api, waiting, seen);
             Checkpoint checkpoint = new Checkpoint(cluster, waiting, seen, base, checker);
             Moves moves = new Moves(cluster, waiting, seen, history, settings.dwellMs());
@@ -81,11 +88,14 @@ public final class Rehearsal {
         }
     }
 
-    private Load load() {
+    private Load load(int probedPort) {
         try {
             return Load.connect(
                     new LoadSettings(
-                            fleet.addresses(), settings.writesPerSecond(), settings.scratch()),
+                            fleet.addresses(),
+                            settings.writesPerSecond(),
+                            settings.scratch(),
+                            OptionalInt.of(probedPort)),
                     history,
                     clock,
                     address -> fleet.member(address).starts());
@@ -131,6 +141,12 @@ public final class Rehearsal {
             moves.awaitWrites();
             return settings.writesPerSecond() + " writes per second through all members";
         }
+        if (step instanceof Step.StartApplications) {
+            return applications.start();
+        }
+        if (step instanceof Step.JudgeApplications) {
+            return applications.judge();
+        }
         if (step instanceof Step.KillMember kill) {
             return moves.kill(kill.victim());
         }
@@ -138,7 +154,11 @@ public final class Rehearsal {
             return moves.hurt(hurt);
         }
         if (step instanceof Step.Move move) {
-            return moves.move(move);
+            String story = moves.move(move);
+            if (move.to() == Phase.FINALIZED) {
+                applications.windDown();
+            }
+            return story;
         }
         if (step instanceof Step.Checkpoint point) {
             return judge(point, load, checkpoint);
@@ -188,10 +208,11 @@ public final class Rehearsal {
         List<StepReport> steps = ledger.reports(taken);
         Tally tally = Tally.of(findings, checkpoint.baseFindings());
         long endMs = seen.nowMs();
-        boolean passed = failure.isEmpty() && tally.isClean();
+        ApplicationReport consumed = applications.report();
+        boolean passed = failure.isEmpty() && tally.isClean() && consumed.isClean();
         return new RehearsalReport(
                 passed ? RehearsalReport.Verdict.PASSED : RehearsalReport.Verdict.FAILED,
-                because(tally, failure),
+                because(tally, consumed, failure),
                 endMs,
                 base.records(),
                 Counts.of(calls, 0, Long.MAX_VALUE),
@@ -208,6 +229,7 @@ public final class Rehearsal {
                 fleet.members().stream().map(seen::member).toList(),
                 findings,
                 checkpoint.baseFindings(),
+                consumed,
                 new Timeline(
                         endMs, seen.bands(endMs), ledger.seconds(endMs), seen.lag(), seen.marks()));
     }
@@ -225,20 +247,34 @@ public final class Rehearsal {
                         });
     }
 
-    private static String because(Tally tally, String failure) {
+    private static String because(Tally tally, ApplicationReport consumed, String failure) {
+        List<String> reasons = new ArrayList<>();
         if (!tally.isClean()) {
-            return "lost %d, resurrected %d, duplicated %d, phantom %d"
+            reasons.add(
+                    "lost %d, resurrected %d, duplicated %d, phantom %d"
                             .formatted(
                                     tally.lost(),
                                     tally.resurrected(),
                                     tally.duplicated(),
-                                    tally.phantom())
-                    + (failure.isEmpty() ? "" : "; and " + failure);
+                                    tally.phantom()));
         }
-        return failure.isEmpty()
-                ? "every step was taken, every acknowledged write and every record of the homes is"
-                        + " there"
-                : failure;
+        if (!consumed.isClean()) {
+            reasons.add(
+                    "ephemeral instances: missed %d, stale %d, first %s"
+                            .formatted(
+                                    consumed.missed(),
+                                    consumed.stale(),
+                                    consumed.findings().get(0).text()));
+        }
+        if (!failure.isEmpty()) {
+            reasons.add(failure);
+        }
+        if (!reasons.isEmpty()) {
+            return String.join("; and ", reasons);
+        }
+        return "every step was taken, every acknowledged write and every record of the homes is"
+                + " there"
+                + (consumed.instances() == 0 ? "" : ", and no consumer missed a live instance");
     }
 
     /** Addresses and process ids of the members that run. */

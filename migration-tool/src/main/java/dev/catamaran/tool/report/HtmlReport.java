@@ -1,5 +1,6 @@
 package dev.catamaran.tool.report;
 
+import dev.catamaran.tool.applications.ApplicationFinding;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ public final class HtmlReport {
             .jraft{fill:#9bd1a9}.finalized{fill:#4fae74}
             .ack{fill:#4a7fb5}.ref{fill:#e8a33d}.unk{fill:#c9372c}
             .axis{stroke:#9aa7b5}.lag{fill:none;stroke:#7b4fb5;stroke-width:1.2}
+            .live{fill:none;stroke:#1d2733;stroke-width:1.2}.visible{fill:#9bd1a9}
+            .listed{fill:none;stroke:#e8a33d;stroke-width:1.2}
             .mark{stroke-width:1}.kill{stroke:#c9372c}.ready{stroke:#2f9e54;stroke-dasharray:2 3}
             .order{stroke:#1d2733;stroke-dasharray:5 3}
             svg text.kill{fill:#c9372c;stroke:none}svg text.order{fill:#1d2733;stroke:none}
@@ -54,8 +57,10 @@ public final class HtmlReport {
         <h2>Timeline</h2>
         %s
         <p class="note">Bars: writes per second, acknowledged above the axis, refused (amber)
-        and unknown (red) attempts below. Line: records the mirror trailed by. Red marks: a
-        member killed; green: it served again; dashed: an order.</p>
+        and unknown (red) attempts below. Violet line: records the mirror trailed by.
+        Ephemeral instances: live ones (black line), those of them visible to the subscriber that
+        saw the fewest (green area), and all that any one subscriber listed, ended ones included
+        (amber line). Red marks: a member killed; green: it served again; dashed: an order.</p>
         <h2>Steps</h2>
         %s
         <h2>Members</h2>
@@ -71,7 +76,7 @@ public final class HtmlReport {
                         report.verdict(),
                         Html.escape(report.because()),
                         facts(report),
-                        TimelineSvg.of(report.timeline()),
+                        TimelineSvg.of(report.timeline(), report.applications().samples()),
                         steps(report),
                         members(report),
                         findings(report));
@@ -88,6 +93,9 @@ public final class HtmlReport {
                 + fact("resurrected", report.tally().resurrected())
                 + fact("duplicated", report.tally().duplicated())
                 + fact("phantom", report.tally().phantom())
+                + fact("ephemeral instances", report.applications().instances())
+                + fact("missed", report.applications().missed())
+                + fact("stale", report.applications().stale())
                 + fact("longest write pause", report.longestWritePauseMs() + " ms")
                 + fact("at a planned switch", report.longestSwitchPauseMs() + " ms")
                 + fact("readings (backwards)", reads(report))
@@ -155,10 +163,12 @@ public final class HtmlReport {
 
     private static String findings(RehearsalReport report) {
         String items =
-                Stream.concat(
+                Stream.of(
                                 report.baseFindings().stream().map(BaseFinding::text),
-                                report.findings().stream().map(finding -> finding.text()))
-                        .limit(MAX_FINDINGS)
+                                report.findings().stream().map(finding -> finding.text()),
+                                report.applications().findings().stream()
+                                        .map(ApplicationFinding::text))
+                        .flatMap(texts -> texts.limit(MAX_FINDINGS))
                         .map(text -> "<li>" + Html.escape(text) + "</li>")
                         .collect(Collectors.joining("\n"));
         return items.isEmpty() ? "<p>None.</p>" : "<ul class=\"mono\">" + items + "</ul>";

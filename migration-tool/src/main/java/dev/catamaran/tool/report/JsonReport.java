@@ -2,6 +2,8 @@ package dev.catamaran.tool.report;
 
 import dev.catamaran.history.Counts;
 import dev.catamaran.history.Finding;
+import dev.catamaran.tool.applications.ApplicationFinding;
+import dev.catamaran.tool.applications.ApplicationReport;
 import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -12,6 +14,8 @@ public final class JsonReport {
 
     /** A loss shows its pattern in its first hundred. */
     private static final int MAX_FINDINGS = 100;
+
+    record ApplicationCounts(long instances, long missed, long stale) {}
 
     private JsonReport() {}
 
@@ -35,6 +39,11 @@ public final class JsonReport {
         json.put("longestSwitchPauseMs", report.longestSwitchPauseMs());
         json.put("readsAnswered", report.readsAnswered());
         json.put("readsFailed", report.readsFailed());
+        ApplicationReport applications = report.applications();
+        json.putPOJO(
+                "applications",
+                new ApplicationCounts(
+                        applications.instances(), applications.missed(), applications.stale()));
         ArrayNode steps = json.putArray("steps");
         report.steps().forEach(step -> putStep(steps.addObject(), step));
         ArrayNode members = json.putArray("members");
@@ -44,6 +53,10 @@ public final class JsonReport {
                 .limit(MAX_FINDINGS)
                 .forEach(finding -> findings.add(finding.text()));
         report.findings().stream().limit(MAX_FINDINGS).map(Finding::text).forEach(findings::add);
+        applications.findings().stream()
+                .limit(MAX_FINDINGS)
+                .map(ApplicationFinding::text)
+                .forEach(findings::add);
         return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(json);
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.history.Counts;
 import dev.catamaran.history.Finding;
+import dev.catamaran.tool.applications.ApplicationReport;
 import java.util.List;
 
 /**
@@ -23,6 +24,7 @@ import java.util.List;
  * @param members all members
  * @param findings about written records
  * @param baseFindings about the homes' records
+ * @param applications what consumers saw of ephemeral instances
  * @param timeline for the drawing
  */
 public record RehearsalReport(
@@ -40,13 +42,14 @@ public record RehearsalReport(
         List<MemberReport> members,
         List<Finding> findings,
         List<BaseFinding> baseFindings,
+        ApplicationReport applications,
         Timeline timeline) {
 
     /** How a rehearsal ends. */
     public enum Verdict {
         /** Every step was taken and nothing was lost. */
         PASSED,
-        /** Something was lost, or a step could not be taken. */
+        /** Something was lost, missed or stale, or a step could not be taken. */
         FAILED
     }
 

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.report;
 
+import dev.catamaran.tool.applications.ApplicationFinding;
+import dev.catamaran.tool.applications.ApplicationReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -60,6 +62,7 @@ public final class TextReport {
                                 report.tally().phantom(),
                                 report.tally().late()));
         findings(text, report);
+        applications(text, report.applications());
         line(text, "");
         line(text, report.verdict() + ": " + report.because());
         return text.toString();
@@ -104,6 +107,23 @@ public final class TextReport {
                                         .sorted(java.util.Comparator.comparing(f -> f.kind()))
                                         .map(finding -> finding.text()))
                         .toList();
+        found(text, all);
+    }
+
+    private static void applications(StringBuilder text, ApplicationReport applications) {
+        line(
+                text,
+                "ephemeral   %d instances, of which %d stopped and %d died; missed %d, stale %d"
+                        .formatted(
+                                applications.instances(),
+                                applications.stopped(),
+                                applications.died(),
+                                applications.missed(),
+                                applications.stale()));
+        found(text, applications.findings().stream().map(ApplicationFinding::text).toList());
+    }
+
+    private static void found(StringBuilder text, List<String> all) {
         all.stream().limit(MAX_FINDINGS).forEach(finding -> line(text, "found       " + finding));
         if (all.size() > MAX_FINDINGS) {
             line(text, "            and " + (all.size() - MAX_FINDINGS) + " more");

@@ -1,11 +1,14 @@
 package dev.catamaran.tool.report;
 
+import dev.catamaran.tool.applications.VisibilitySample;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 
 /**
  * Draws the timeline: phases as bands, writes per second as bars (acknowledged upwards, refused and
- * unknown below the axis), the mirror's lag as a line, kills and orders as marks.
+ * unknown below the axis), the mirror's lag as a line, visible against live ephemeral instances,
+ * kills and orders as marks.
  */
 final class TimelineSvg {
 
@@ -19,19 +22,24 @@ final class TimelineSvg {
     private static final int BELOW_HEIGHT = 50;
     private static final int LAG_TOP = 306;
     private static final int LAG_HEIGHT = 60;
-    private static final int HEIGHT = 400;
+    private static final int INSTANCES_TOP = 386;
+    private static final int INSTANCES_HEIGHT = 140;
+    private static final int BOTTOM = INSTANCES_TOP + INSTANCES_HEIGHT;
+    private static final int HEIGHT = BOTTOM + 34;
     private static final int MARK_ROWS = 3;
 
     private final Timeline timeline;
+    private final List<VisibilitySample> instances;
     private final StringBuilder svg = new StringBuilder();
 
-    private TimelineSvg(Timeline timeline) {
+    private TimelineSvg(Timeline timeline, List<VisibilitySample> instances) {
+        this.instances = instances;
         this.timeline = timeline;
     }
 
     /** The drawing as one {@code svg} element without outside references. */
-    static String of(Timeline timeline) {
-        return new TimelineSvg(timeline).draw();
+    static String of(Timeline timeline, List<VisibilitySample> instances) {
+        return new TimelineSvg(timeline, instances).draw();
     }
 
     private String draw() {
@@ -39,6 +47,7 @@ final class TimelineSvg {
                 "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"timeline of the rehearsal\">",
                 WIDTH, HEIGHT);
         bands();
+        instances();
         marks();
         writes();
         lag();
@@ -76,7 +85,7 @@ final class TimelineSvg {
                     at,
                     BAND_TOP + BAND_HEIGHT,
                     at,
-                    LAG_TOP + LAG_HEIGHT,
+                    BOTTOM,
                     Html.escape(TextReport.seconds(mark.atMs()) + " " + mark.text()));
             if (mark.kind() != Timeline.Mark.Kind.READY) {
                 add(
@@ -142,16 +151,47 @@ final class TimelineSvg {
         label(LAG_TOP + LAG_HEIGHT, "lag");
     }
 
+    private void instances() {
+        if (instances.isEmpty()) {
+            return;
+        }
+        long most =
+                instances.stream()
+                        .mapToLong(one -> Math.max(one.live(), one.listed()))
+                        .max()
+                        .orElse(0);
+        add(
+                "<polygon class=\"visible\" points=\"%.1f,%d %s %.1f,%d\"/>",
+                x(instances.get(0).atMs()),
+                BOTTOM,
+                points(VisibilitySample::visible, most),
+                x(instances.get(instances.size() - 1).atMs()),
+                BOTTOM);
+        add("<polyline class=\"listed\" points=\"%s\"/>", points(VisibilitySample::listed, most));
+        add("<polyline class=\"live\" points=\"%s\"/>", points(VisibilitySample::live, most));
+        label(INSTANCES_TOP + 8, Long.toString(most));
+        label(INSTANCES_TOP + INSTANCES_HEIGHT / 2, "instances");
+        label(BOTTOM, "0");
+    }
+
+    private String points(ToLongFunction<VisibilitySample> count, long most) {
+        StringBuilder points = new StringBuilder();
+        for (VisibilitySample sample : instances) {
+            double up = INSTANCES_HEIGHT * (double) count.applyAsLong(sample) / Math.max(1, most);
+            points.append(String.format(Locale.ROOT, "%.1f,%.1f ", x(sample.atMs()), BOTTOM - up));
+        }
+        return points.toString().strip();
+    }
+
     private void axis() {
-        int bottom = LAG_TOP + LAG_HEIGHT;
         add(
                 "<line class=\"axis\" x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>",
-                LEFT, bottom, WIDTH - RIGHT, bottom);
+                LEFT, BOTTOM, WIDTH - RIGHT, BOTTOM);
         long everyMs = timeline.endMs() > 120_000 ? 20_000 : 5_000;
         for (long at = 0; at <= timeline.endMs(); at += everyMs) {
             add(
                     "<text class=\"tick\" x=\"%.1f\" y=\"%d\">%d s</text>",
-                    x(at), bottom + 16, at / 1000);
+                    x(at), BOTTOM + 16, at / 1000);
         }
     }
 

@@ -54,7 +54,7 @@ public final class Load implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final List<Pause.Span> spans = new ArrayList<>();
     private volatile boolean stopped;
-    private final WrittenRecords records = new WrittenRecords();
+    private final WrittenRecords records;
     private long spanFromNs;
     private boolean paused;
 
@@ -65,6 +65,7 @@ public final class Load implements AutoCloseable {
             Incarnations incarnations,
             RegistryClient nacos) {
         this.members = settings.members();
+        this.records = new WrittenRecords(settings.probedPort());
         this.history = history;
         this.nanoClock = nanoClock;
         this.plain = new PlainClient();

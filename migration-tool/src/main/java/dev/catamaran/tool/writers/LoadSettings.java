@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * How a rehearsal writes.
@@ -11,8 +12,17 @@ import java.util.List;
  * @param members addresses of all members, {@code ip:port}
  * @param writesPerSecond operations begun per second over all writers, at least 1
  * @param scratch folder for the real client's logs and caches
+ * @param probedPort if present, instances get loopback addresses with this port, which members
+ *     probe; else addresses that members on loopback leave alone
  */
-public record LoadSettings(List<String> members, int writesPerSecond, Path scratch) {
+public record LoadSettings(
+        List<String> members, int writesPerSecond, Path scratch, OptionalInt probedPort) {
+
+    /** Settings for instances that are not probed. */
+    public LoadSettings(List<String> members, int writesPerSecond, Path scratch) {
+        this(members, writesPerSecond, scratch, OptionalInt.empty());
+    }
+
     public LoadSettings {
         members = List.copyOf(members);
         requireNonNull(scratch, "scratch is null");

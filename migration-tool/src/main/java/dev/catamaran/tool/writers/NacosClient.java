@@ -51,6 +51,9 @@ final class NacosClient implements RegistryClient {
         System.setProperty("nacos.logging.default.config.enabled", "false");
         System.setProperty("com.alibaba.nacos.client.naming.rtimeout", ANSWER_LIMIT_MS);
         System.setProperty("com.alibaba.nacos.client.naming.ctimeout", "1000");
+        // where members are told to push lists to: 1.x reads the first, 2.x the second
+        System.setProperty("com.alibaba.nacos.client.naming.local.ip", "127.0.0.1");
+        System.setProperty("com.alibaba.nacos.client.local.ip", "127.0.0.1");
     }
 
     /** Opens one connection per namespace, as applications do. */

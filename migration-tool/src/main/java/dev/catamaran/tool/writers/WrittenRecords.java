@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -27,10 +28,17 @@ final class WrittenRecords {
 
     private final Map<ServiceKey, List<InstanceKey>> byService = new TreeMap<>();
     private final List<ServiceKey> services = new ArrayList<>();
+    private final OptionalInt probedPort;
     private int generation;
     private int serial;
 
     WrittenRecords() {
+        this(OptionalInt.empty());
+    }
+
+    /** See {@link LoadSettings#probedPort}. */
+    WrittenRecords(OptionalInt probedPort) {
+        this.probedPort = probedPort;
         addServices();
     }
 
@@ -41,8 +49,11 @@ final class WrittenRecords {
         InstanceKey record =
                 new InstanceKey(
                         service,
-                        "10.77." + i / HOSTS % HOSTS + "." + (1 + i % HOSTS),
-                        8000 + generation,
+                        (probedPort.isPresent() ? "127.77." : "10.77.")
+                                + i / HOSTS % HOSTS
+                                + "."
+                                + (1 + i % HOSTS),
+                        probedPort.orElse(8000 + generation),
                         CLUSTERS.get(i / SERVICES % CLUSTERS.size()));
         byService.computeIfAbsent(service, key -> new ArrayList<>()).add(record);
         return record;

@@ -55,8 +55,16 @@ class RehearsalPlanTest {
     }
 
     @Test
+    void runsApplicationsThroughEveryMoveAndKill() {
+        assertThat(STEPS)
+                .startsWith(
+                        new Step.StartMembers(), new Step.StartLoad(), new Step.StartApplications())
+                .endsWith(new Step.JudgeApplications());
+    }
+
+    @Test
     void judgesEveryPhaseAndEndsWithTheLastJudgement() {
-        assertThat(STEPS.get(STEPS.size() - 1)).isEqualTo(new Step.Checkpoint(true));
+        assertThat(STEPS.get(STEPS.size() - 2)).isEqualTo(new Step.Checkpoint(true));
         assertThat(STEPS.stream().filter(Step.Checkpoint.class::isInstance)).hasSize(6);
         assertThat(STEPS.stream().filter(new Step.Checkpoint(true)::equals)).hasSize(1);
     }

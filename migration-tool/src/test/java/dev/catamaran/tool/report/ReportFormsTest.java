@@ -3,6 +3,7 @@ package dev.catamaran.tool.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.StringReader;
+import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,27 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class ReportFormsTest {
+
+    @Test
+    void everyFormCountsMissedAndStaleInstancesAndNamesThem() {
+        RehearsalReport report = Reports.missedAndStale();
+        String finding = "STALE b: at 8.0s c1 still listed it";
+
+        JsonNode json = JsonMapper.shared().readTree(JsonReport.of(report));
+        assertThat(json.path("applications").toString())
+                .isEqualTo("{\"instances\":230,\"missed\":1,\"stale\":1}");
+        assertThat(json.path("findings").toString()).contains(finding);
+        assertThat(TextReport.of(report)).contains("missed 1, stale 1", finding);
+        assertThat(HtmlReport.of(report)).contains(finding, "MISSED &lt;a&gt;");
+    }
+
+    @Test
+    void thePageDrawsVisibleAgainstLiveInstances() {
+        assertThat(HtmlReport.of(Reports.passed()))
+                .contains(
+                        "class=\"live\" points=\"56.0,386.0 1148.0,386.0\"",
+                        "class=\"visible\" points=\"56.0,526 56.0,386.0 1148.0,456.0 1148.0,526\"");
+    }
 
     @Test
     void textTellsStepsFiguresAndVerdict() {
@@ -34,6 +56,8 @@ class ReportFormsTest {
                         pauses      1200 ms at the longest, 730 ms at a planned switch
                         records     127 of the homes; lost 0, resurrected 0, duplicated 0, \
                         phantom 0; late effects 0
+                        ephemeral   230 instances, of which 10 stopped and 20 died; \
+                        missed 0, stale 0
 
                         PASSED: all is there
                         """);
@@ -87,7 +111,9 @@ class ReportFormsTest {
 
     @Test
     void theDrawingIsWellFormedAndShowsEveryPart() throws Exception {
-        String svg = TimelineSvg.of(Reports.passed().timeline());
+        String svg =
+                TimelineSvg.of(
+                        Reports.passed().timeline(), Reports.passed().applications().samples());
 
         assertThat(wellFormed(svg)).isTrue();
         assertThat(svg)
@@ -98,7 +124,7 @@ class ReportFormsTest {
                 .contains("class=\"unk\"")
                 .contains("class=\"mark order\"")
                 .contains("class=\"lag\"");
-        assertThat(wellFormed(TimelineSvg.of(empty()))).isTrue();
+        assertThat(wellFormed(TimelineSvg.of(empty(), List.of()))).isTrue();
     }
 
     private static Timeline empty() {

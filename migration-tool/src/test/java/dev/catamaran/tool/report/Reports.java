@@ -4,6 +4,10 @@ import dev.catamaran.history.Counts;
 import dev.catamaran.history.Finding;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.applications.ApplicationFinding;
+import dev.catamaran.tool.applications.ApplicationFinding.Kind;
+import dev.catamaran.tool.applications.ApplicationReport;
+import dev.catamaran.tool.applications.VisibilitySample;
 import java.util.List;
 
 /** Two small reports: one of a rehearsal that went well, one that lost a record. */
@@ -52,7 +56,21 @@ final class Reports {
     private Reports() {}
 
     static RehearsalReport passed() {
-        return report(RehearsalReport.Verdict.PASSED, "all is there", List.of());
+        return report(RehearsalReport.Verdict.PASSED, "all is there", List.of(), List.of());
+    }
+
+    /** Two consumers missed one instance, and one listed another for too long. */
+    static RehearsalReport missedAndStale() {
+        return report(
+                RehearsalReport.Verdict.FAILED,
+                "missed 1, stale 1",
+                List.of(),
+                List.of(
+                        new ApplicationFinding(
+                                Kind.MISSED, "<a>", "c1", 7_000, "no longer listed it"),
+                        new ApplicationFinding(
+                                Kind.MISSED, "<a>", "c2", 7_100, "no longer listed it"),
+                        new ApplicationFinding(Kind.STALE, "b", "c1", 8_000, "still listed it")));
     }
 
     static RehearsalReport failed() {
@@ -61,11 +79,15 @@ final class Reports {
         return report(
                 RehearsalReport.Verdict.FAILED,
                 "lost 1",
-                List.of(new Finding(Finding.Kind.LOST, record, "jraft of m1", "v2", "<b>v1</b>")));
+                List.of(new Finding(Finding.Kind.LOST, record, "jraft of m1", "v2", "<b>v1</b>")),
+                List.of());
     }
 
     private static RehearsalReport report(
-            RehearsalReport.Verdict verdict, String because, List<Finding> findings) {
+            RehearsalReport.Verdict verdict,
+            String because,
+            List<Finding> findings,
+            List<ApplicationFinding> consumed) {
         return new RehearsalReport(
                 verdict,
                 because,
@@ -81,6 +103,14 @@ final class Reports {
                 List.of(new MemberReport("127.0.0.1:8848", "/tmp/x", 7, 6_100, 6_100, 204_800)),
                 findings,
                 List.of(),
+                new ApplicationReport(
+                        230,
+                        10,
+                        20,
+                        consumed,
+                        List.of(
+                                new VisibilitySample(0, 200, 200, 200),
+                                new VisibilitySample(8_300, 200, 100, 150))),
                 TIMELINE);
     }
 }
