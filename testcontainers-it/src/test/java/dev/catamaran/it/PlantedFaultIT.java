@@ -16,6 +16,7 @@ import dev.catamaran.tool.plan.Step;
 import dev.catamaran.tool.rehearse.Rehearsal;
 import dev.catamaran.tool.rehearse.RehearsalSettings;
 import dev.catamaran.tool.report.RehearsalReport;
+import dev.catamaran.tool.report.StepReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,6 +89,28 @@ class PlantedFaultIT {
         assertThat(report.tally().lost() + report.tally().resurrected())
                 .as("%s%n%s", report.because(), report.steps())
                 .isPositive();
+    }
+
+    /**
+     * A 1.x client beats at a random member, so a given member misses three beats in a row, and the
+     * 15 s timeout, about three times in ten. The last step watches over 100 such instances on all
+     * three members for at least 30 s.
+     */
+    @Test
+    @Tag("full")
+    void membersThatDoNotPassOnBeatsMakeConsumersMissLiveInstances() throws Exception {
+        RehearsalReport report =
+                rehearse(
+                        FaultPlanter.BEATS_NOT_PASSED_ON,
+                        new Step.StartApplications(),
+                        new Step.Checkpoint(true),
+                        new Step.JudgeApplications());
+
+        assertThat(report.steps()).as(report.because()).allMatch(StepReport::ok);
+        assertThat(report.tally().isClean()).as(report.because()).isTrue();
+        assertThat(report.verdict()).isEqualTo(RehearsalReport.Verdict.FAILED);
+        assertThat(report.applications().missed()).as(report.because()).isGreaterThan(10);
+        assertThat(report.because()).contains("MISSED 1.x instance 127.");
     }
 
     /** Plays the beginning of the ladder on broken members. */

@@ -1,6 +1,7 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.server.lease.LeaseTransport;
 import dev.catamaran.server.member.GrpcReports;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberReporter;
@@ -47,6 +48,9 @@ public final class FaultPlanter
     /** A member dies at a failpoint that a file in its home names, see {@link DeadlyClockwork}. */
     public static final String DIES_WHEN_TOLD = "dies-when-told";
 
+    /** A member keeps the heartbeats of 1.x clients to itself. */
+    public static final String BEATS_NOT_PASSED_ON = "beats-not-passed-on";
+
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         String fault = System.getProperty(PROPERTY, "");
@@ -65,6 +69,11 @@ public final class FaultPlanter
                 return bean instanceof Clockwork clockwork
                         ? new DeadlyClockwork(
                                 clockwork, () -> context.getBean(ServerSettings.class).home())
+                        : bean;
+            }
+            if (fault.equals(BEATS_NOT_PASSED_ON)) {
+                return bean instanceof LeaseTransport transport
+                        ? new BeatDroppingTransport(transport)
                         : bean;
             }
             if (bean instanceof Stacks stacks) {
