@@ -15,8 +15,9 @@ import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.naming.LocalSwitches;
 import dev.catamaran.server.naming.ServiceView;
-import dev.catamaran.server.ops.HealthSwitches;
+import dev.catamaran.server.ops.ClusterSwitches;
 import dev.catamaran.server.ops.Readiness;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.jraft.JRaftServer;
@@ -48,8 +49,9 @@ class HealthBeans {
     private static final Set<State> PRESENT = EnumSet.of(State.UP, State.SUSPICIOUS);
 
     @Bean
-    HealthSwitches healthSwitches(Stacks stacks, TransitionWatch watch, WriteService writes) {
-        return new HealthSwitches(stacks.byId(), watch, writes::write);
+    ClusterSwitches clusterSwitches(
+            Stacks stacks, TransitionWatch watch, LocalSwitches local, WriteService writes) {
+        return new ClusterSwitches(stacks.byId(), watch, local, writes::write);
     }
 
     /** Begins all of it. */
@@ -88,23 +90,27 @@ class HealthBeans {
 
     @Bean
     CheckDuties duties(
-            Readiness readiness, TransitionWatch watch, Stacks stacks, MemberRoster roster) {
+            Readiness readiness,
+            TransitionWatch watch,
+            Stacks stacks,
+            MemberRoster roster,
+            LocalSwitches local) {
         return () ->
                 readiness.ready()
                         ? watch.view()
                                 .upgrade()
                                 .primary()
-                                .map(primary -> duty(stacks.byId().get(primary), roster))
+                                .map(primary -> duty(stacks.byId().get(primary), roster, local))
                         : Optional.empty();
     }
 
-    private static CheckDuty duty(RegistryStack primary, MemberRoster roster) {
+    private static CheckDuty duty(RegistryStack primary, MemberRoster roster, LocalSwitches local) {
         return new CheckDuty(
                 primary.stack(),
                 primary.table(),
                 roster.self(),
                 present(roster),
-                primary.switches().orElse(SwitchRecord.DEFAULTS));
+                local.over(primary.switches().orElse(SwitchRecord.DEFAULTS)));
     }
 
     private static List<String> present(MemberRoster roster) {

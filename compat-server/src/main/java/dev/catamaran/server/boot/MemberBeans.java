@@ -1,6 +1,7 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.server.boot.ServerSettings.Identity;
+import dev.catamaran.server.grpc.ConnectionBalancer;
 import dev.catamaran.server.grpc.ServerRequestHandler;
 import dev.catamaran.server.lease.distro.GrpcDistroImporter;
 import dev.catamaran.server.member.Belonging;
@@ -231,8 +232,12 @@ class MemberBeans {
     }
 
     @Bean
-    RpcPort peerPort(ServerSettings settings, MemberRoster roster, GrpcDistroImporter distro) {
-        return new RpcPort(new ServerRequestHandler(roster, identity(settings), distro));
+    RpcPort peerPort(
+            ServerSettings settings,
+            MemberRoster roster,
+            GrpcDistroImporter distro,
+            ConnectionBalancer balancer) {
+        return new RpcPort(new ServerRequestHandler(roster, identity(settings), distro, balancer));
     }
 
     @Bean

@@ -1,16 +1,24 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.server.client.ClientConnections;
+import dev.catamaran.server.client.ClientDirectory;
 import dev.catamaran.server.client.PushService;
 import dev.catamaran.server.client.UdpPush;
 import dev.catamaran.server.grpc.ClientRequestHandler;
+import dev.catamaran.server.grpc.ConnectionBalancer;
 import dev.catamaran.server.health.HealthOverlay;
 import dev.catamaran.server.lease.LeaseNode;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.lease.distro.OwnerForwarder;
+import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.OutOfService;
+import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.naming.EphemeralOverrides;
+import dev.catamaran.server.naming.Generation;
+import dev.catamaran.server.naming.HandOverCheck;
+import dev.catamaran.server.naming.InstanceEditor;
+import dev.catamaran.server.naming.LocalSwitches;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.naming.ServiceView;
@@ -46,8 +54,39 @@ class NamingBeans {
             WriteService writes,
             TransitionWatch watch,
             Stacks stacks,
-            JRaftServer jraft) {
-        return new StackRegistry(reads, writes, watch, stacks.byId(), jraft.metadata());
+            JRaftServer jraft,
+            LocalSwitches local) {
+        return new StackRegistry(reads, writes, watch, stacks.byId(), jraft.metadata(), local);
+    }
+
+    @Bean
+    LocalSwitches localSwitches() {
+        return new LocalSwitches();
+    }
+
+    @Bean
+    InstanceEditor instanceEditor(NamingService naming, PersistentRegistry registry) {
+        return new InstanceEditor(naming, registry);
+    }
+
+    @Bean
+    HandOverCheck handOverCheck(PersistentRegistry registry, LeaseService leases) {
+        return new HandOverCheck(registry, leases);
+    }
+
+    @Bean
+    ClientDirectory clientDirectory(
+            PersistentRegistry registry,
+            LeaseService leases,
+            ClientConnections connections,
+            PushService push) {
+        return new ClientDirectory(registry, leases, connections, push);
+    }
+
+    @Bean
+    ConnectionBalancer connectionBalancer(
+            ClientConnections connections, MemberRoster roster, PeerConnections peers) {
+        return new ConnectionBalancer(connections, roster.self(), roster::addresses, peers);
     }
 
     @Bean
@@ -128,10 +167,22 @@ class NamingBeans {
             UdpPush udp,
             ClientConnections connections,
             EphemeralOverrides overrides,
+            JRaftServer jraft,
+            PersistentRegistry registry,
+            LeaseService leases,
             ScheduledExecutorService timer,
             @Qualifier("clientPort") RpcPort port) {
         return new MemberLifecycle(
                 List.of(
+                        () ->
+                                jraft.leasedServicesAre(
+                                        key ->
+                                                registry.generation() == Generation.V2
+                                                        && !leases.call(
+                                                                        table ->
+                                                                                table.instances(
+                                                                                        key))
+                                                                .isEmpty()),
                         push::start,
                         () -> udp.start(timer),
                         () -> connections.start(timer),

@@ -15,6 +15,7 @@ import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.member.Strangers;
 import dev.catamaran.server.mirror.Mirror;
 import dev.catamaran.server.mirror.MirrorSettings;
+import dev.catamaran.server.naming.HandOverCheck;
 import dev.catamaran.server.ops.AuditDesk;
 import dev.catamaran.server.ops.DeleteConfirmation;
 import dev.catamaran.server.ops.FinalizeSwitch;
@@ -211,13 +212,14 @@ class TransitionBeans {
     }
 
     @Bean
-    Preflight preflight(MemberRoster roster, ServerSettings settings) {
+    Preflight preflight(MemberRoster roster, ServerSettings settings, HandOverCheck handOver) {
         return new Preflight(
                 roster,
                 settings.identity().map(Identity::kind).orElse(IdentityKind.NONE),
                 roster.agreement()::otherPolicies,
                 roster::otherPlans,
-                roster::configGroup);
+                roster::configGroup,
+                handOver);
     }
 
     @Bean

@@ -3,9 +3,12 @@ package dev.catamaran.server.boot;
 import dev.catamaran.server.member.MemberFilter;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.OutOfService;
+import dev.catamaran.server.naming.NamingService;
+import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.transition.HomeCluster;
 import dev.catamaran.server.web.BodyLimitFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
+import dev.catamaran.server.web.TrafficFilter;
 import dev.catamaran.server.web.cluster.StackTables;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -52,9 +55,20 @@ class WebBeans {
     }
 
     @Bean
-    FilterRegistrationBean<OutOfServiceFilter> outOfServiceFilter(OutOfService outOfService) {
+    FilterRegistrationBean<OutOfServiceFilter> outOfServiceFilter(
+            OutOfService outOfService, NamingService naming) {
         FilterRegistrationBean<OutOfServiceFilter> bean =
-                new FilterRegistrationBean<>(new OutOfServiceFilter(outOfService));
+                new FilterRegistrationBean<>(
+                        new OutOfServiceFilter(outOfService, naming::isEphemeralByDefault));
+        bean.setAsyncSupported(true);
+        return bean;
+    }
+
+    @Bean
+    FilterRegistrationBean<TrafficFilter> trafficFilter(PersistentRegistry registry) {
+        FilterRegistrationBean<TrafficFilter> bean =
+                new FilterRegistrationBean<>(new TrafficFilter(registry::switches));
+        bean.addUrlPatterns("/nacos/v1/ns/*");
         bean.setAsyncSupported(true);
         return bean;
     }

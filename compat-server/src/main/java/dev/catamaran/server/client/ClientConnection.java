@@ -123,6 +123,18 @@ public final class ClientConnection {
         send("ConnectResetRequest", Forms.JSON.createObjectNode().put("module", "internal"));
     }
 
+    /** Asks the client to connect to the server with this HTTP address. */
+    public void reset(String ip, String port) {
+        reset = true;
+        send(
+                "ConnectResetRequest",
+                Forms.JSON
+                        .createObjectNode()
+                        .put("module", "internal")
+                        .put("serverIp", ip)
+                        .put("serverPort", port));
+    }
+
     boolean wasReset() {
         return reset;
     }

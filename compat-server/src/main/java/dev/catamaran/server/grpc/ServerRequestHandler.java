@@ -13,6 +13,9 @@ import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.MemberRoster.Receipt;
 import dev.catamaran.server.member.MemberRoster.Received;
 import dev.catamaran.server.member.SourceAddress;
+import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.JsonFields;
 import dev.catamaran.server.rpc.Desk;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.transition.Caller;
@@ -33,6 +36,7 @@ public final class ServerRequestHandler implements Desk {
     private final MemberRoster roster;
     private final Map<String, String> identity;
     private final GrpcDistroImporter distro;
+    private final ConnectionBalancer balancer;
 
     /**
      * A handler.
@@ -41,7 +45,11 @@ public final class ServerRequestHandler implements Desk {
      * @param identity header that proves membership to its secret; empty when none is configured
      */
     public ServerRequestHandler(
-            MemberRoster roster, Map<String, String> identity, GrpcDistroImporter distro) {
+            MemberRoster roster,
+            Map<String, String> identity,
+            GrpcDistroImporter distro,
+            ConnectionBalancer balancer) {
+        this.balancer = balancer;
         this.distro = distro;
         this.roster = requireNonNull(roster, "roster is null");
         this.identity = Map.copyOf(identity);
@@ -83,11 +91,30 @@ public final class ServerRequestHandler implements Desk {
                     // its configurations are not kept here, so nothing here is out of date
                     case "ConfigChangeClusterSyncRequest" ->
                             say("ConfigChangeClusterSyncResponse", ok(message));
+                    case "ServerLoaderInfoRequest" ->
+                            say(
+                                    "ServerLoaderInfoResponse",
+                                    ok(message)
+                                            .set(
+                                                    "loaderMetrics",
+                                                    Forms.labels(balancer.metrics())));
+                    case "ServerReloadRequest" -> reload(message);
                     case "MemberReportRequest" -> report(asked, message, from.source());
 
                     // on this one a server goes on by HTTP
                     default -> noHandler(asked.type());
                 });
+    }
+
+    private Payload reload(JsonNode message) {
+        try {
+            JsonFields fields = new JsonFields(message, "");
+            boolean moved =
+                    balancer.shed(fields.requiredInt("reloadCount"), fields.text("reloadServer"));
+            return say("ServerReloadResponse", ok(message).put("message", moved ? "ok" : "ignore"));
+        } catch (BadRequest refusal) {
+            return error(ILLEGAL, refusal.reason());
+        }
     }
 
     /** Servers before 2.5 prove themselves by HTTP only, where they are sent then. */

@@ -1,11 +1,15 @@
 package dev.catamaran.server.naming;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
+import java.net.URLDecoder;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -78,16 +82,26 @@ public final class Forms {
     }
 
     public static Selector readSelector(String text) {
-        JsonNode node = object(text, "selector");
+        // the console encodes it twice
+        JsonNode node = object(text.startsWith("%7B") ? decoded(text) : text, "selector");
         String type = node.path("type").asString("none");
         if (type.equals("none")) {
             return new Selector.None();
         }
         if (!type.equals("label")) {
-            throw BadRequest.illegal("not match any type of selector: " + type);
+            throw BadRequest.illegal(
+                    ErrorCode.SELECTOR_ERROR, "not match any type of selector: " + type);
         }
         String expression = node.path("expression").asString("");
         return new Selector.Label(expression, labelsIn(expression));
+    }
+
+    private static String decoded(String selector) {
+        try {
+            return URLDecoder.decode(selector, UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw BadRequest.illegal("Param 'selector' has an illegal escape: " + selector);
+        }
     }
 
     /**
@@ -102,7 +116,9 @@ public final class Forms {
         for (String term : expression.split("&", -1)) {
             Matcher same = SAME_LABEL.matcher(term.strip());
             if (!same.matches()) {
-                throw BadRequest.illegal("invalid expression of a label selector: " + expression);
+                throw BadRequest.illegal(
+                        ErrorCode.SELECTOR_ERROR,
+                        "invalid expression of a label selector: " + expression);
             }
             labels.add(same.group(1));
         }
@@ -155,6 +171,16 @@ public final class Forms {
             // told below
         }
         throw BadRequest.illegal("Param '" + name + "' is not a JSON object: " + text);
+    }
+
+    /** Reads a parameter that holds a JSON array of objects. */
+    public static List<JsonFields> objects(String text, String name) {
+        try {
+            return new JsonFields(JSON.createObjectNode().set(name, JSON.readTree(text)), "")
+                    .objects(name);
+        } catch (JacksonException e) {
+            throw BadRequest.illegal("Param '" + name + "' is not a JSON array: " + text);
+        }
     }
 
     /** A host of {@code GET /instance/list}. */

@@ -20,9 +20,6 @@ public final class InstanceRules {
     private static final Pattern V1_NAME = Pattern.compile("[0-9a-zA-Z@.:_-]+");
     private static final Pattern STORED_NAMESPACE = Pattern.compile("[0-9a-zA-Z_.-]+");
 
-    /** Namespace and name become a file name of at most 255 bytes in the 1.x store. */
-    private static final int MAX_V1_STORED_NAME = 200;
-
     /** Nacos 2.3 added a stricter check that can be switched off; this is what remains. */
     private static final Pattern V2_NAME = Pattern.compile("(?!.*@@)\\P{Cc}+");
 
@@ -53,11 +50,12 @@ public final class InstanceRules {
             throw BadRequest.illegal("forbidden namespace: " + key.namespace());
         }
         checkName(key, generation);
-        if (generation == Generation.V1 && key.text().length() > MAX_V1_STORED_NAME) {
+        String complaint = generation == Generation.V1 ? NameRules.legacyComplaint(key) : "";
+        if (!complaint.isEmpty()) {
             throw BadRequest.illegal(
-                    "namespace and service name have more than "
-                            + MAX_V1_STORED_NAME
-                            + " characters");
+                    "Nacos 1.x cannot store this namespaceId and serviceName, so they must wait"
+                            + " until the upgrade is final: "
+                            + complaint);
         }
     }
 
@@ -101,7 +99,9 @@ public final class InstanceRules {
     public static String checkCluster(String name) {
         if (!CLUSTER.matcher(name).matches()) {
             throw BadRequest.illegal(
-                    "cluster name can only have these characters: 0-9a-zA-Z-, current: " + name);
+                    "Param 'cluster' is illegal, illegal characters should not appear in the param."
+                        + " The cluster name can only have these characters: 0-9a-zA-Z-, current: "
+                            + name);
         }
         return name;
     }
@@ -117,7 +117,9 @@ public final class InstanceRules {
         }
         double weight = instance.weight();
         if (!(weight >= 0 && weight <= MAX_WEIGHT)) {
-            throw BadRequest.illegal("instance format invalid: The weights range from 0 to 10000");
+            throw BadRequest.illegal(
+                    ErrorCode.WEIGHT_ERROR,
+                    "instance format invalid: The weights range from 0 to 10000");
         }
         checkText(instance.instanceId(), "instanceId");
         instance.metadata()

@@ -1,10 +1,12 @@
 package dev.catamaran.server.naming;
 
+import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.lease.LeaseLimits;
@@ -211,6 +213,29 @@ public final class NamingService {
                 : registry.table().entry(key.service()).map(entry -> entry.instances().get(key));
     }
 
+    /**
+     * A service for a client that polls it.
+     *
+     * @throws BadRequest if its 1.x record says {@code enabled=false}; Nacos 2.x has no such field
+     */
+    public ServiceSnapshot poll(ServiceKey key) {
+        ServiceSnapshot snapshot = view.snapshot(key);
+        if (snapshot.generation() == Generation.V1
+                && snapshot.entry()
+                        .filter(
+                                entry ->
+                                        "false"
+                                                .equals(
+                                                        entry.service()
+                                                                .extras()
+                                                                .fields()
+                                                                .get("enabled")))
+                        .isPresent()) {
+            throw BadRequest.disabled();
+        }
+        return snapshot;
+    }
+
     /** Whether a service is stored or has ephemeral instances. */
     public boolean exists(ServiceKey key) {
         return registry.table().entry(key).isPresent() || leases.call(table -> table.isListed(key));
@@ -229,10 +254,32 @@ public final class NamingService {
                 command instanceof RegistryCommand.RemoveInstance
                         || command instanceof RegistryCommand.RemoveService;
         // whatever a Nacos 2.x server stored can be removed, whatever its name
-        if (!removes || !registry.isFinal()) {
+        if (!removes || generation() == Generation.V1) {
             checkStored(command.service());
         }
         return registry.write(command);
+    }
+
+    /**
+     * Configures a cluster. A service that only leases imply gets its record first, or the JRaft
+     * stack would create it as persistent.
+     */
+    public CompletableFuture<WriteResult> putCluster(ServiceRecord service, ClusterRecord cluster) {
+        RegistryCommand put = new RegistryCommand.PutCluster(cluster);
+        if (generation() == Generation.V1 || !service.ephemeral()) {
+            return write(put);
+        }
+        return registry.latest()
+                .thenCompose(
+                        table ->
+                                table.entry(service.key()).isPresent()
+                                        ? CompletableFuture.completedFuture(DONE)
+                                        : write(new RegistryCommand.PutService(service)))
+                .thenCompose(
+                        created ->
+                                created.equals(DONE)
+                                        ? write(put)
+                                        : CompletableFuture.completedFuture(created));
     }
 
     /** Removes a service that has no instances. */

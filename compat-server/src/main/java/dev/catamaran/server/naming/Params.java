@@ -66,7 +66,11 @@ public final class Params {
 
     public String required(String name) {
         return find(name)
-                .orElseThrow(() -> BadRequest.illegal("Param '" + name + "' is required."));
+                .orElseThrow(
+                        () ->
+                                BadRequest.illegal(
+                                        ErrorCode.PARAMETER_MISSING,
+                                        "Param '" + name + "' is required."));
     }
 
     public int requiredInt(String name) {
@@ -76,6 +80,20 @@ public final class Params {
         } catch (NumberFormatException e) {
             throw notANumber(name, text);
         }
+    }
+
+    public int whole(String name, int fallback) {
+        return find(name).isPresent() ? requiredInt(name) : fallback;
+    }
+
+    /** A flag that has no default. */
+    public Optional<Boolean> findFlag(String... names) {
+        return find(names).map(text -> flag(false, names));
+    }
+
+    /** The same parameters, where {@code name} is read from {@code alias} instead. */
+    public Params renamed(String alias, String name) {
+        return new Params(asked -> values.get(asked.equals(name) ? alias : asked), agent);
     }
 
     public int port(String name) {
@@ -183,13 +201,15 @@ public final class Params {
             try {
                 return Forms.readLabels(Forms.JSON.readTree(text));
             } catch (JacksonException e) {
-                throw BadRequest.illegal("metadata format incorrect: " + text);
+                throw BadRequest.illegal(
+                        ErrorCode.INSTANCE_METADATA_ERROR, "metadata format incorrect: " + text);
             }
         }
         for (String pair : text.split(",", -1)) {
             int at = pair.indexOf('=');
             if (at <= 0) {
-                throw BadRequest.illegal("metadata format incorrect: " + text);
+                throw BadRequest.illegal(
+                        ErrorCode.INSTANCE_METADATA_ERROR, "metadata format incorrect: " + text);
             }
             labels.put(pair.substring(0, at), pair.substring(at + 1));
         }

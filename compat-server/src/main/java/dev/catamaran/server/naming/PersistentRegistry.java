@@ -20,6 +20,12 @@ public interface PersistentRegistry {
      */
     RegistryTable table();
 
+    /**
+     * The records once this member's copy holds every acknowledged write, for a change that
+     * rewrites a whole record. Fails with {@link BadRequest} if that cannot be confirmed.
+     */
+    CompletableFuture<RegistryTable> latest();
+
     /** A service that a write depends on; catches up before it says that there is none. */
     CompletableFuture<Optional<ServiceEntry>> find(ServiceKey key);
 

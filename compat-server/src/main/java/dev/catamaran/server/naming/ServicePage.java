@@ -26,6 +26,22 @@ public record ServicePage(List<String> names, int count) {
                                                 && key.group().equals(group))
                         .map(ServiceKey::name)
                         .toList();
+        return of(names, page, size);
+    }
+
+    /** A page of the services of all groups, each named with its group. */
+    public static ServicePage ofAllGroups(
+            Collection<ServiceKey> services, String namespace, int page, int size) {
+        return of(
+                services.stream()
+                        .filter(key -> key.namespace().equals(namespace))
+                        .map(ServiceKey::grouped)
+                        .toList(),
+                page,
+                size);
+    }
+
+    private static ServicePage of(List<String> names, int page, int size) {
         long length = Math.max(0, size);
         return new ServicePage(
                 names.stream().skip((Math.max(1, page) - 1) * length).limit(length).toList(),

@@ -15,6 +15,7 @@ import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +26,28 @@ public record StackRegistry(
         WriteService writes,
         TransitionWatch watch,
         Map<Stack, RegistryStack> stacks,
-        MetadataStore metadata)
+        MetadataStore metadata,
+        LocalSwitches local)
         implements PersistentRegistry {
+    private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+    /** A Nacos 1.x leader confirms nothing, so in the legacy stack this member's copy must do. */
+    @Override
+    public CompletableFuture<RegistryTable> latest() {
+        Stack reading = reads.reading();
+        return requireNonNull(stacks.get(reading))
+                .barrier(CATCH_UP)
+                .handle(
+                        (position, failure) -> {
+                            if (failure != null && reading == Stack.JRAFT) {
+                                throw BadRequest.notNow(
+                                        "this member cannot tell whether it has the latest records;"
+                                                + " nothing was written, retry");
+                            }
+                            return table();
+                        });
+    }
+
     @Override
     public RegistryTable table() {
         return reads.readable();
@@ -54,7 +75,10 @@ public record StackRegistry(
 
     @Override
     public SwitchRecord switches() {
-        return requireNonNull(stacks.get(reads.reading())).switches().orElse(SwitchRecord.DEFAULTS);
+        return local.over(
+                requireNonNull(stacks.get(reads.reading()))
+                        .switches()
+                        .orElse(SwitchRecord.DEFAULTS));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.catamaran.server.ops;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.naming.SwitchEntries;
 import dev.catamaran.server.transition.Caller;
 import dev.catamaran.server.transition.TransitionView;
 import dev.catamaran.server.transition.TransitionWatch;
@@ -72,7 +73,7 @@ public final class FinalizeSwitch {
                     NOT_SERVED,
                     "switch-not-served",
                     "the switch '" + entry + "' is not served; nothing was changed",
-                    "the one that is served is " + ENTRY);
+                    "name " + ENTRY + " or one of " + SwitchEntries.names());
         }
         if (debug) {
             return refuse(

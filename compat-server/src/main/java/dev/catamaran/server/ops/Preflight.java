@@ -7,11 +7,13 @@ import dev.catamaran.server.member.ConfigGroup;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.SameMember;
+import dev.catamaran.server.naming.HandOverCheck.Conflicts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,11 +36,14 @@ public final class Preflight {
     /** The first of 2.x whose reports carry it (spec: upgrade-machinery 1). */
     private static final MemberVersion IDENTITY_OF_2X = version("2.0.3");
 
+    private static final int MAX_NAMED = 20;
+
     private final MemberDirectory members;
     private final IdentityKind identity;
     private final Supplier<SortedMap<String, String>> otherPolicies;
     private final Supplier<SortedMap<String, List<String>>> otherPlans;
     private final Supplier<ConfigGroup> configGroup;
+    private final Supplier<Conflicts> conflicts;
 
     private static MemberVersion version(String text) {
         return MemberVersion.parse(text).orElseThrow();
@@ -52,13 +57,16 @@ public final class Preflight {
      * @param otherPolicies planned members that name other policies, with these
      * @param otherPlans planned members that go by other planned members, with these
      * @param configGroup who votes in the real servers' group of configurations
+     * @param conflicts services that Nacos 2.x would not serve as they are
      */
     public Preflight(
             MemberDirectory members,
             IdentityKind identity,
             Supplier<SortedMap<String, String>> otherPolicies,
             Supplier<SortedMap<String, List<String>>> otherPlans,
-            Supplier<ConfigGroup> configGroup) {
+            Supplier<ConfigGroup> configGroup,
+            Supplier<Conflicts> conflicts) {
+        this.conflicts = conflicts;
         this.members = requireNonNull(members, "members is null");
         this.identity = requireNonNull(identity, "identity is null");
         this.otherPolicies = requireNonNull(otherPolicies, "otherPolicies is null");
@@ -111,6 +119,7 @@ public final class Preflight {
         otherPlans.get().forEach((member, plan) -> findings.add(goesBy(member, plan)));
         ConfigGroup group = configGroup.get();
         group.voters().keySet().forEach(member -> findings.add(embedded(member, group)));
+        findings.addAll(ofServices(conflicts.get()));
         if (forgetful.isEmpty()) {
             return findings;
         }
@@ -128,6 +137,49 @@ public final class Preflight {
             }
         }
         return findings;
+    }
+
+    private List<Finding> ofServices(Conflicts found) {
+        return Stream.of(
+                        naming(
+                                "both-kinds-of-instance",
+                                "services with persistent and ephemeral instances",
+                                found.bothKinds(),
+                                "Nacos 2.x gives a service one kind, and refuses registrations of"
+                                        + " the other",
+                                "move one kind to a service of its own before a Nacos 2.x server"
+                                        + " joins"),
+                        naming(
+                                "service-of-other-kind",
+                                "services whose record names the other kind of instance",
+                                found.wrongKind(),
+                                "Nacos 2.x refuses the registrations of their instances",
+                                "wait some seconds: while no Nacos server is listed, the members"
+                                        + " correct the records"),
+                        naming(
+                                "address-in-two-clusters",
+                                "addresses that one service has in several clusters",
+                                found.twoClusters(),
+                                "Nacos 2.x keeps one instance for each service and address, so the"
+                                        + " others are lost",
+                                "deregister all but one, or give each a port of its own"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Finding> naming(
+            String check, String what, List<String> names, String danger, String advice) {
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        String evidence =
+                what
+                        + " ("
+                        + names.size()
+                        + "): "
+                        + String.join(", ", names.stream().limit(MAX_NAMED).toList())
+                        + (names.size() > MAX_NAMED ? ", ..." : "");
+        return Optional.of(new Finding(check, members.self(), evidence, danger, advice));
     }
 
     private static Finding embedded(String member, ConfigGroup group) {

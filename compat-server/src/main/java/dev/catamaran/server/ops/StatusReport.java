@@ -6,6 +6,7 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberList;
@@ -174,6 +175,9 @@ public final class StatusReport implements Readiness {
         node.put("listNotTaken", listNotTaken().orElse(null));
         node.put("outOfService", outOfService.get().orElse(null));
         node.put("writesWaiting", writes.heldCount());
+        node.putObject("leases")
+                .put("count", leases.<Integer>call(LeaseTable::size))
+                .put("loaded", leases.isLoaded());
         addMembers(node.putArray("members"));
         ObjectNode leaders = node.putObject("leaders");
         ObjectNode tables = node.putObject("stacks");

@@ -7,6 +7,7 @@ import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.registry.v1.SwitchesJson;
 import dev.catamaran.server.transition.AuditNote;
 import dev.catamaran.server.transition.Caller;
+import dev.catamaran.server.web.Envelope;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -35,19 +36,19 @@ final class SwitchController {
     private final StatusReport report;
     private final UpgradeMetrics metrics;
     private final FinalizeSwitch finalizeSwitch;
-    private final HealthSwitches healthSwitches;
+    private final ClusterSwitches clusterSwitches;
     private final AuditDesk audit;
 
     SwitchController(
             StatusReport report,
             UpgradeMetrics metrics,
             FinalizeSwitch finalizeSwitch,
-            HealthSwitches healthSwitches,
+            ClusterSwitches clusterSwitches,
             AuditDesk audit) {
         this.report = requireNonNull(report, "report is null");
         this.metrics = requireNonNull(metrics, "metrics is null");
         this.finalizeSwitch = requireNonNull(finalizeSwitch, "finalizeSwitch is null");
-        this.healthSwitches = requireNonNull(healthSwitches, "healthSwitches is null");
+        this.clusterSwitches = requireNonNull(clusterSwitches, "clusterSwitches is null");
         this.audit = requireNonNull(audit, "audit is null");
     }
 
@@ -65,7 +66,7 @@ final class SwitchController {
 
     /** Every switch, also those that nobody has set; the one of the upgrade as the phase has it. */
     private String json() {
-        SwitchRecord known = healthSwitches.all();
+        SwitchRecord known = clusterSwitches.all();
         SortedMap<SwitchField, String> all = new TreeMap<>();
         for (SwitchField field : SwitchField.values()) {
             all.put(field, known.text(field));
@@ -109,18 +110,24 @@ final class SwitchController {
         if (!report.phaseKnown()) {
             return CompletableFuture.completedFuture(phaseUnknown());
         }
-        return HealthSwitches.has(entry) && !debug && !dryRun
-                ? changeHealth(entry, value, caller)
-                : finalizeSwitch.change(entry, value, debug, dryRun, caller);
-    }
-
-    private CompletableFuture<OpsAnswer> changeHealth(String entry, String value, Caller caller) {
+        if (!ClusterSwitches.has(entry)) {
+            return finalizeSwitch.change(entry, value, debug, dryRun, caller);
+        }
+        OpsAnswer ok = new OpsAnswer(OpsAnswer.OK, "ok");
+        Optional<OpsAnswer> refusal = clusterSwitches.refusal(entry, value);
+        if (refusal.isPresent() || dryRun) {
+            return CompletableFuture.completedFuture(refusal.orElse(ok));
+        }
         audit.tell(
                 AuditNote.Kind.ORDER,
                 Optional.of(caller),
-                "set a switch",
+                debug ? "set a switch on one member" : "set a switch",
                 Map.of("entry", entry, "value", value));
-        return healthSwitches.change(entry, value);
+        if (debug) {
+            clusterSwitches.changeLocally(entry, value);
+            return CompletableFuture.completedFuture(ok);
+        }
+        return clusterSwitches.change(entry, value);
     }
 
     /** Whoever reads switches or {@code ok} here acts on them; a guess would be worse than none. */

@@ -3,8 +3,12 @@ package dev.catamaran.server.web;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.write.ReadView;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.tomcat.util.http.InvalidParameterException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +17,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import tools.jackson.databind.JsonNode;
 
 /** How results become answers, the same for all controllers. */
@@ -22,7 +27,10 @@ public final class Answers {
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
 
     /** Seconds after which a refused write is worth another try: elections and fences are short. */
-    private static final String RETRY_AFTER = "1";
+    static final String RETRY_AFTER = "1";
+
+    /** Where Tomcat names the parameter that it could not decode. */
+    private static final Pattern UNDECODED = Pattern.compile("\\[([^\\]]*)] with value");
 
     private static final MediaType TEXT = new MediaType("text", "plain", StandardCharsets.UTF_8);
     private static final MediaType JSON =
@@ -71,27 +79,44 @@ public final class Answers {
     }
 
     @ExceptionHandler
-    ResponseEntity<String> notLoaded(ReadView.NotLoaded early) {
-        return ResponseEntity.status(503)
-                .header(HttpHeaders.RETRY_AFTER, RETRY_AFTER)
-                .contentType(TEXT)
-                .body("not now: " + early.getMessage());
+    ResponseEntity<String> notLoaded(ReadView.NotLoaded early, HttpServletRequest request) {
+        return Api.of(request).failed(503, "not now: " + early.getMessage());
     }
 
     @ExceptionHandler
-    ResponseEntity<String> refused(BadRequest refusal) {
-        return refusal.status() == 503
-                ? ResponseEntity.status(503)
-                        .header(HttpHeaders.RETRY_AFTER, RETRY_AFTER)
-                        .contentType(TEXT)
-                        .body(refusal.text())
-                : text(refusal.status(), refusal.text());
+    ResponseEntity<String> refused(BadRequest refusal, HttpServletRequest request) {
+        return Api.of(request).refused(refusal);
     }
 
     @ExceptionHandler
-    @Nullable ResponseEntity<String> failed(Exception failure) {
+    ResponseEntity<String> undecodable(
+            InvalidParameterException failure, HttpServletRequest request) {
+        Matcher name = UNDECODED.matcher(String.valueOf(failure.getMessage()));
+        return name.find()
+                ? refused(
+                        BadRequest.illegal(
+                                "Param '"
+                                        + name.group(1)
+                                        + "' cannot be decoded: escape it as UTF-8, and % as %25"),
+                        request)
+                : Api.of(request)
+                        .failed(failure.getErrorCode(), "caused: " + failure.getMessage() + ";");
+    }
+
+    @ExceptionHandler
+    ResponseEntity<String> mistyped(
+            MethodArgumentTypeMismatchException failure, HttpServletRequest request) {
+        return refused(
+                BadRequest.illegal(
+                        "Param '" + failure.getName() + "' cannot be '" + failure.getValue() + "'"),
+                request);
+    }
+
+    @ExceptionHandler
+    @Nullable ResponseEntity<String> failed(Exception failure, HttpServletRequest request) {
         if (failure instanceof org.springframework.web.ErrorResponse known) {
-            return text(known.getStatusCode().value(), "caused: " + failure.getMessage() + ";");
+            return Api.of(request)
+                    .failed(known.getStatusCode().value(), "caused: " + failure.getMessage() + ";");
         }
         if (failure instanceof org.springframework.http.converter.HttpMessageConversionException) {
             return text(400, "caused: the body cannot be read as what it should be;");
@@ -102,6 +127,6 @@ public final class Answers {
             return null;
         }
         LOG.error("request-failed", failure);
-        return text(500, "caused: " + failure.getMessage() + ";");
+        return Api.of(request).failed(500, "caused: " + failure.getMessage() + ";");
     }
 }

@@ -1,6 +1,7 @@
 package dev.catamaran.server.web;
 
 import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.write.ReadView;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -39,16 +40,16 @@ public final class LateAnswer {
         AsyncContext call = request.startAsync();
         // a write always ends; the container may not give the response to somebody else meanwhile
         call.setTimeout(0);
-        answer.whenComplete((entity, failure) -> end(call, response, entity, failure));
+        Api api = Api.of(request);
+        answer.whenComplete(
+                (entity, failure) ->
+                        end(call, response, entity == null ? failed(api, failure) : entity));
     }
 
     private static void end(
-            AsyncContext call,
-            HttpServletResponse response,
-            @Nullable ResponseEntity<String> answer,
-            @Nullable Throwable failure) {
+            AsyncContext call, HttpServletResponse response, ResponseEntity<String> answer) {
         try {
-            write(response, answer == null ? failed(failure) : answer);
+            write(response, answer);
         } catch (IOException | IllegalStateException e) {
             // there is nobody to answer, and nothing is wrong here
             LOG.debug("client-gone because=\"{}\"", e.getMessage());
@@ -57,12 +58,16 @@ public final class LateAnswer {
         }
     }
 
-    private static ResponseEntity<String> failed(@Nullable Throwable failure) {
-        if (failure != null && failure.getCause() instanceof BadRequest refusal) {
-            return Answers.text(refusal.status(), refusal.text());
+    private static ResponseEntity<String> failed(Api api, @Nullable Throwable failure) {
+        Throwable cause = failure == null ? null : failure.getCause();
+        if (cause instanceof BadRequest refusal) {
+            return api.refused(refusal);
+        }
+        if (cause instanceof ReadView.NotLoaded early) {
+            return api.failed(503, "not now: " + early.getMessage());
         }
         LOG.error("request-failed", failure);
-        return Answers.text(500, "caused: " + failure);
+        return api.failed(500, "caused: " + failure);
     }
 
     private static void complete(AsyncContext call) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.server.boot.SettingSources.Raw;
 import dev.catamaran.server.boot.SettingsReader.Reading;
+import dev.catamaran.server.transition.HomeLock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,7 +31,10 @@ final class LiveMember implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final String base;
 
-    private LiveMember(ConfigurableApplicationContext context) {
+    private final Map<String, String> settings;
+
+    private LiveMember(ConfigurableApplicationContext context, Map<String, String> settings) {
+        this.settings = settings;
         this.context = context;
         this.base = "http://" + context.getBean(ServerSettings.class).self();
     }
@@ -38,7 +42,19 @@ final class LiveMember implements AutoCloseable {
     static LiveMember start(Path home, Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.put("catamaran.legacy.leader-timeout", "1500ms");
-        String address = "127.0.0.1:" + port();
+        return start(home, all, "127.0.0.1:" + port());
+    }
+
+    /** Stops this member, and starts it again on the same home and address. */
+    LiveMember restart() {
+        Path home = bean(ServerSettings.class).home();
+        HomeLock lock = bean(StartChecks.Outcome.Ready.class).lock();
+        close();
+        StartChecks.close(lock);
+        return start(home, settings, address());
+    }
+
+    private static LiveMember start(Path home, Map<String, String> all, String address) {
         Reading reading =
                 SettingsReader.read(
                         Map.of(
@@ -51,7 +67,8 @@ final class LiveMember implements AutoCloseable {
                         Map.of());
         ServerSettings read = ((Reading.Usable) reading).settings();
         StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(read);
-        return new LiveMember(MemberApplication.start(read, ready, System.nanoTime(), () -> {}));
+        return new LiveMember(
+                MemberApplication.start(read, ready, System.nanoTime(), () -> {}), all);
     }
 
     private static int port() throws IOException {
@@ -99,8 +116,8 @@ final class LiveMember implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create(base + path))
                         .header("Content-Type", "application/json")
                         .method(method, HttpRequest.BodyPublishers.ofString(body));
-        if (headers.length > 0) {
-            request.headers(headers);
+        for (int i = 0; i < headers.length; i += 2) {
+            request.setHeader(headers[i], headers[i + 1]);
         }
         HttpResponse<String> response =
                 http.send(

@@ -285,7 +285,7 @@ class OneMemberTest {
         assertThat(send("PUT", SWITCHES + "?entry=doubleWriteEnabled&value=false&debug=true", ""))
                 .startsWith("400 ")
                 .contains("debug");
-        assertThat(send("PUT", SWITCHES + "?entry=pushEnabled&value=false", "")).startsWith("501 ");
+        assertThat(send("PUT", SWITCHES + "?entry=noSuchEntry&value=false", "")).startsWith("501 ");
         assertThat(get("/catamaran/v1/status").path("phase").asString()).isEqualTo(phase);
         assertThat(send("GET", "/catamaran/v1/preflight", "")).isEqualTo("200 []");
     }

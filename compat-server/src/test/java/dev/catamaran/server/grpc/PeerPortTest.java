@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.client.ClientConnections;
+import dev.catamaran.server.client.PushService;
+import dev.catamaran.server.client.Subscriber;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.LoadedLeases;
@@ -20,9 +24,13 @@ import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.ServerRpc;
+import dev.catamaran.server.naming.MemoryRegistry;
+import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.RpcCaller;
 import dev.catamaran.server.rpc.RpcPort;
+import dev.catamaran.server.stack.MemoryStack;
+import dev.catamaran.server.time.Clockwork;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,6 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +58,9 @@ class PeerPortTest {
     private RpcPort port;
     private LeaseService leases;
     private RpcCaller caller;
+
+    private final ScheduledExecutorService pushThread = Clockwork.MACHINE.thread("push");
+    private ClientConnections clients;
 
     @BeforeEach
     void open() throws IOException {
@@ -74,7 +87,17 @@ class PeerPortTest {
         ServerRpc nobody = (address, type, json, timeout) -> new CompletableFuture<>();
         GrpcDistroImporter distro =
                 new GrpcDistroImporter(leases, LoadedLeases.alone(self, leases), nobody);
-        port = new RpcPort(new ServerRequestHandler(roster, Map.of("key", "secret"), distro));
+        ServiceView view =
+                new MemoryRegistry(new MemoryStack(Stack.JRAFT)).naming(self, leases).view();
+        clients =
+                new ClientConnections(
+                        leases, new PushService(view, Clockwork.MACHINE, pushThread, 1 << 20));
+        ConnectionBalancer balancer =
+                new ConnectionBalancer(clients, self, roster::addresses, nobody);
+        port =
+                new RpcPort(
+                        new ServerRequestHandler(
+                                roster, Map.of("key", "secret"), distro, balancer));
         port.open(self, RpcPort.FOR_SERVERS);
         caller = new RpcCaller(grpc);
     }
@@ -83,6 +106,52 @@ class PeerPortTest {
     void close() {
         caller.close();
         port.close();
+        pushThread.shutdownNow();
+    }
+
+    @Test
+    void reportsItsLoadAndShedsClientsToAnotherServer() {
+        List<Payload> told = new CopyOnWriteArrayList<>();
+        StreamObserver<Payload> out =
+                new StreamObserver<>() {
+                    @Override
+                    public void onNext(Payload message) {
+                        told.add(message);
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {}
+
+                    @Override
+                    public void onCompleted() {}
+                };
+        for (int i = 0; i < 20; i++) {
+            clients.open("c" + i, new Subscriber("127.0.0.1", 0, "", ""), out);
+        }
+
+        assertThat(
+                        json(caller.ask("ServerLoaderInfoRequest", "{}"))
+                                .at("/loaderMetrics/sdkConCount")
+                                .asString())
+                .isEqualTo("20");
+        assertThat(reload(20, REAL).path("message").asString()).isEqualTo("ignore");
+        assertThat(reload(5, "127.0.0.77:8848").path("errorCode").asInt()).isEqualTo(400);
+        assertThat(told).isEmpty();
+
+        assertThat(reload(5, REAL).path("message").asString()).isEqualTo("ok");
+        assertThat(told)
+                .extracting(Payload::type)
+                .containsExactly("ConnectResetRequest", "ConnectResetRequest");
+        JsonNode reset = json(told.get(0));
+        assertThat(reset.path("serverIp").asString() + ":" + reset.path("serverPort").asString())
+                .isEqualTo(REAL);
+    }
+
+    private JsonNode reload(int count, String server) {
+        return json(
+                caller.ask(
+                        "ServerReloadRequest",
+                        "{\"reloadCount\":" + count + ",\"reloadServer\":\"" + server + "\"}"));
     }
 
     @Test

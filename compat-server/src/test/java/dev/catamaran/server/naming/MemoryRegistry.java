@@ -58,6 +58,11 @@ public final class MemoryRegistry implements PersistentRegistry, MetadataStore {
     }
 
     @Override
+    public CompletableFuture<RegistryTable> latest() {
+        return CompletableFuture.completedFuture(table());
+    }
+
+    @Override
     public CompletableFuture<Optional<ServiceEntry>> find(ServiceKey key) {
         return CompletableFuture.completedFuture(table().entry(key));
     }

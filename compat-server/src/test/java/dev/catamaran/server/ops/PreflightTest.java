@@ -12,6 +12,7 @@ import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberInfo.Kind;
 import dev.catamaran.server.member.MemberInfo.Reach;
 import dev.catamaran.server.member.MemberInfo.Said;
+import dev.catamaran.server.naming.HandOverCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +100,8 @@ class PreflightTest {
                         IdentityKind.NONE,
                         TreeMap::new,
                         () -> others,
-                        () -> NONE);
+                        () -> NONE,
+                        () -> HandOverCheck.Conflicts.NONE);
 
         assertThat(preflight.findings())
                 .singleElement()
@@ -143,7 +145,8 @@ class PreflightTest {
                 identity ? IdentityKind.OWN : IdentityKind.NONE,
                 policies,
                 TreeMap::new,
-                () -> group);
+                () -> group,
+                () -> HandOverCheck.Conflicts.NONE);
     }
 
     private static List<String> checks(MemberInfo... members) {

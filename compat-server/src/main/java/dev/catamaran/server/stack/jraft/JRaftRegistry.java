@@ -134,6 +134,14 @@ final class JRaftRegistry {
         tell(sent.key());
     }
 
+    /** Replaces a service's metadata, kind and clusters; its instances stay. */
+    void replaceService(ServiceEntry sent) {
+        synchronized (this) {
+            put(withInstancesOf(table.entry(sent.key()), sent));
+        }
+        tell(sent.key());
+    }
+
     /** ADD: adds or replaces the clusters sent; stored as sent when there is no metadata. */
     void addClusters(ServiceEntry sent) {
         synchronized (this) {

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.v2.ServerVersion;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.RaftView;
@@ -91,6 +92,7 @@ public final class JRaftServer implements AutoCloseable {
     private final KeyValuesState keyValues = new KeyValuesState();
     private final JRaftStack stack;
     private final Cleaning cleaning;
+    private final ServiceKinds kinds;
     private final MetadataStore metadata;
     private volatile Set<String> absent = Set.of();
     private final Clockwork clockwork;
@@ -135,6 +137,9 @@ public final class JRaftServer implements AutoCloseable {
         this.stack = new JRaftStack(settings.self(), registry, groups, results);
         this.cleaning =
                 new Cleaning(registry, groups, settings.removesEmptyServices(), this::clean);
+        this.kinds =
+                new ServiceKinds(
+                        registry, (ServicesState) group(Groups.SERVICES).state(), this::clean);
         this.metadata = new JRaftMetadataStore(registry, this::clean);
     }
 
@@ -145,6 +150,11 @@ public final class JRaftServer implements AutoCloseable {
     /** Keeps the cleaners from removing what belongs to ephemeral instances. */
     public void leasesAre(Predicate<InstanceKey> mayBeLeased) {
         cleaning.leasesAre(mayBeLeased);
+    }
+
+    /** Tells which services have ephemeral instances, so that their records can say so. */
+    public void leasedServicesAre(Predicate<ServiceKey> hasLeases) {
+        kinds.leasesAre(hasLeases);
     }
 
     private CompletableFuture<WriteResult> clean(WriteRequest removal) {
@@ -360,6 +370,9 @@ public final class JRaftServer implements AutoCloseable {
                             electorate.get().isFinal(),
                             all,
                             TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                    if (Cleaning.isOurs(all) && group(Groups.SERVICES).leaderTerm().isPresent()) {
+                        kinds.correct();
+                    }
                 };
         timer.scheduleWithFixedDelay(
                 // JRaft has more ways than one to say that it has just stopped leading

@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The group of service and cluster metadata (spec: jraft-groups 3.3). */
 final class ServicesState implements RegistryGroupState {
@@ -29,10 +31,20 @@ final class ServicesState implements RegistryGroupState {
      */
     private static final String REMOVE_CLUSTER = "CATAMARAN_REMOVE_CLUSTER";
 
+    /**
+     * Another word of Catamaran's: give a service the kind in the condition. Nacos changes a kind
+     * only by a DELETE and a CHANGE. The DELETE carries the new record, which Nacos ignores and
+     * members apply, so the record is never gone here, even if the leader dies between the two.
+     */
+    private static final String SET_KIND = "CATAMARAN_SET_KIND";
+
     private static final String IF_ABSENT = "absent";
     private static final String IF_BARE = "bare";
 
     private final JRaftRegistry registry;
+
+    /** Services for which the DELETE of {@link #SET_KIND} was applied, but not yet its CHANGE. */
+    private final Set<ServiceKey> halfRewritten = ConcurrentHashMap.newKeySet();
 
     ServicesState(JRaftRegistry registry) {
         this.registry = requireNonNull(registry, "registry is null");
@@ -66,6 +78,18 @@ final class ServicesState implements RegistryGroupState {
                 key.name());
     }
 
+    static WriteRequest setKind(ServiceKey key, boolean ephemeral) {
+        return Origins.putCondition(
+                Payloads.request(
+                        Groups.SERVICES, SET_KIND, GroupPayloads.encodeServiceRemoval(key)),
+                Boolean.toString(ephemeral));
+    }
+
+    /** Whether a Nacos server that reads this log would lack the service's record. */
+    boolean isHalfRewritten(ServiceKey key) {
+        return halfRewritten.contains(key);
+    }
+
     /** DELETE of a service's metadata. */
     static WriteRequest remove(ServiceKey key) {
         return Payloads.request(
@@ -81,15 +105,30 @@ final class ServicesState implements RegistryGroupState {
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
         byte[] data = Payloads.data(request);
         switch (request.getOperation()) {
-            case GroupPayloads.CHANGE ->
-                    registry.changeService(Payloads.read(GroupPayloads.decodeService(data)));
+            case GroupPayloads.CHANGE -> change(Payloads.read(GroupPayloads.decodeService(data)));
             case GroupPayloads.ADD ->
                     registry.addClusters(Payloads.read(GroupPayloads.decodeService(data)));
-            case GroupPayloads.DELETE ->
-                    registry.deleteService(Payloads.read(GroupPayloads.decodeServiceRemoval(data)));
+            case GroupPayloads.DELETE -> delete(data);
             default -> throw Payloads.unknownOperation(request);
         }
         return "";
+    }
+
+    private void change(ServiceEntry sent) {
+        registry.changeService(sent);
+        halfRewritten.remove(sent.key());
+    }
+
+    private void delete(byte[] data) throws UnreadableEntryException {
+        ServiceKey key = Payloads.read(GroupPayloads.decodeServiceRemoval(data));
+        Optional<ServiceEntry> carried = GroupPayloads.decodeService(data).value();
+        if (carried.isPresent()) {
+            halfRewritten.add(key);
+            registry.replaceService(carried.get());
+        } else {
+            registry.deleteService(key);
+            halfRewritten.remove(key);
+        }
     }
 
     @Override
@@ -98,7 +137,7 @@ final class ServicesState implements RegistryGroupState {
         return switch (request.getOperation()) {
             case GroupPayloads.CHANGE, GroupPayloads.ADD ->
                     Payloads.read(GroupPayloads.decodeService(data)).key();
-            case GroupPayloads.DELETE, REMOVE_CLUSTER ->
+            case GroupPayloads.DELETE, REMOVE_CLUSTER, SET_KIND ->
                     Payloads.read(GroupPayloads.decodeServiceRemoval(data));
             default -> throw Payloads.unknownOperation(request);
         };
@@ -120,11 +159,27 @@ final class ServicesState implements RegistryGroupState {
         if (request.getOperation().equals(REMOVE_CLUSTER)) {
             return now.map(entry -> without(entry, Origins.condition(request))).orElse(List.of());
         }
+        if (request.getOperation().equals(SET_KIND)) {
+            boolean ephemeral = Boolean.parseBoolean(Origins.condition(request));
+            return now.map(entry -> ofKind(entry, ephemeral)).orElse(List.of());
+        }
         boolean wanted =
                 Origins.condition(request).equals(IF_BARE)
                         ? now.filter(Cleaning::isBare).isPresent()
                         : now.isEmpty();
         return wanted ? List.of(request) : List.of();
+    }
+
+    private List<WriteRequest> ofKind(ServiceEntry entry, boolean ephemeral) {
+        if (entry.service().ephemeral() == ephemeral && !isHalfRewritten(entry.key())) {
+            return List.of();
+        }
+        byte[] data =
+                GroupPayloads.encodeService(
+                        entry.service().withEphemeral(ephemeral), entry.clusters().values());
+        return List.of(
+                Payloads.request(Groups.SERVICES, GroupPayloads.DELETE, data),
+                Payloads.request(Groups.SERVICES, GroupPayloads.CHANGE, data));
     }
 
     private static List<WriteRequest> without(ServiceEntry entry, String cluster) {

@@ -3,6 +3,7 @@ package dev.catamaran.server.web.cluster;
 import com.sun.management.OperatingSystemMXBean;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.server.client.ClientConnections;
 import dev.catamaran.server.client.PushCounts;
 import dev.catamaran.server.client.PushService;
@@ -14,11 +15,12 @@ import dev.catamaran.server.member.MemberNodes;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
-import dev.catamaran.server.ops.Envelope;
 import dev.catamaran.server.ops.Readiness;
 import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Envelope;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class OperatorController {
     private static final int NOT_NOW = 503;
 
     private final ServiceView view;
+    private final NamingService naming;
     private final Readiness readiness;
     private final CheckDuties duties;
     private final MemberNodes nodes;
@@ -44,14 +47,15 @@ public final class OperatorController {
     private final LeaseService leases;
 
     OperatorController(
-            ServiceView view,
+            NamingService naming,
             Readiness readiness,
             CheckDuties duties,
             MemberRoster roster,
             ClientConnections clients,
             PushService push,
             LeaseService leases) {
-        this.view = view;
+        this.naming = naming;
+        this.view = naming.view();
         this.readiness = readiness;
         this.duties = duties;
         this.nodes = new MemberNodes(roster);
@@ -84,7 +88,9 @@ public final class OperatorController {
 
     private ObjectNode status() {
         ObjectNode node = Forms.JSON.createObjectNode();
-        node.put("status", readiness.ready() ? "UP" : "DOWN");
+        String overridden = naming.switches().text(SwitchField.OVERRIDDEN_SERVER_STATUS);
+        String whenReady = overridden.isBlank() ? "UP" : overridden;
+        node.put("status", readiness.ready() ? whenReady : "DOWN");
         return node;
     }
 

@@ -59,7 +59,8 @@ final class UpgradeRecordsController {
     @GetMapping("/service/list")
     ResponseEntity<String> services(HttpServletRequest request) {
         Params params = new Params(request);
-        return Answers.json(ServiceController.list(table(params).entries().keySet(), params));
+        return Answers.json(
+                ServiceController.list(table(params).entries().keySet(), params, Generation.V1));
     }
 
     @RequestMapping("/service/names")

@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.web.Answers;
@@ -22,8 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 @RequestMapping("/nacos/v1/ns/catalog")
 public final class CatalogController {
 
-    private static final int MAX_PAGE = 10_000;
-
     private final ServiceView view;
 
     CatalogController(ServiceView view) {
@@ -32,7 +31,8 @@ public final class CatalogController {
 
     @GetMapping("/service")
     ResponseEntity<String> service(HttpServletRequest request) {
-        ServiceEntry entry = ServiceController.found(view, new Params(request).service());
+        ServiceEntry entry =
+                ServiceController.found(view, new Params(request).service(), Generation.V1);
         ObjectNode node = Forms.JSON.createObjectNode();
         ObjectNode service = node.putObject("service");
         service.put("name", entry.key().name());
@@ -47,8 +47,8 @@ public final class CatalogController {
         Params params = new Params(request);
         String cluster = params.required("clusterName");
         int page = Math.max(1, params.requiredInt("pageNo"));
-        int size = Math.min(MAX_PAGE, Math.max(0, params.requiredInt("pageSize")));
-        ServiceEntry entry = ServiceController.found(view, params.service());
+        int size = Math.max(0, params.requiredInt("pageSize"));
+        ServiceEntry entry = ServiceController.found(view, params.service(), Generation.V1);
         if (!Forms.clusters(entry).containsKey(cluster)) {
             throw BadRequest.notFound("cluster " + cluster + " is not found!");
         }
@@ -75,7 +75,7 @@ public final class CatalogController {
     ResponseEntity<String> services(HttpServletRequest request) {
         Params params = new Params(request);
         int page = Math.max(1, (int) params.number("pageNo", 1));
-        int size = Math.min(MAX_PAGE, Math.max(0, (int) params.number("pageSize", MAX_PAGE)));
+        int size = Math.max(0, (int) params.number("pageSize", Integer.MAX_VALUE));
         List<ServiceEntry> all =
                 view.entries(key -> key.namespace().equals(params.namespace())).stream()
                         .filter(entry -> isWanted(entry, params))

@@ -9,10 +9,12 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.health.HealthWriter;
 import dev.catamaran.server.health.LegacyNews;
 import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.naming.ErrorCode;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,12 +45,17 @@ public final class HealthController {
     }
 
     /** Of instances whose clusters have no checker. */
-    @PutMapping({"/nacos/v1/ns/health", "/nacos/v1/ns/health/instance"})
+    @PutMapping({
+        "/nacos/v1/ns/health",
+        "/nacos/v1/ns/health/instance",
+        "/nacos/v2/ns/health",
+        "/nacos/v2/ns/health/instance"
+    })
     CompletableFuture<ResponseEntity<String>> update(HttpServletRequest request) {
         Params params = new Params(request);
         InstanceKey key = params.instanceKey();
         if (params.find("healthy", "valid").isEmpty()) {
-            throw BadRequest.illegal("Param 'healthy' is required.");
+            throw BadRequest.illegal(ErrorCode.PARAMETER_MISSING, "Param 'healthy' is required.");
         }
         ServiceEntry entry =
                 view.entry(key.service())
@@ -62,7 +69,7 @@ public final class HealthController {
         return health.set(
                         new RegistryCommand.MarkHealth(key, healthy),
                         params.agent().contains("Nacos-Server"))
-                .thenApply(Answers::written);
+                .thenApply(Api.of(request)::written);
     }
 
     /** A 1.x server says that the health of services that it checks has changed. */

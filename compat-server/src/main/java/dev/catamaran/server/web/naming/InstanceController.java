@@ -10,6 +10,7 @@ import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.server.client.Subscriber;
 import dev.catamaran.server.client.UdpPush;
 import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.naming.ErrorCode;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.InstanceListJson;
@@ -21,6 +22,7 @@ import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceSnapshot.Selection;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Api;
 import dev.catamaran.server.web.LateAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -35,10 +37,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The v1 calls about instances (spec: legacy-raft 8.1 to 8.3). */
+/** The calls about instances that v1 and v2 share, and the reads of v1 (spec: legacy-raft 8). */
 @RestController
-@RequestMapping("/nacos/v1/ns/instance")
+@RequestMapping("/nacos")
 public final class InstanceController {
+    private static final String V1 = "/v1/ns/instance";
+    private static final String V2 = "/v2/ns/instance";
     private static final int BEAT_OK = 10_200;
     private static final int BEAT_NOT_FOUND = 20_404;
 
@@ -54,23 +58,33 @@ public final class InstanceController {
         return params.flag(naming.isEphemeralByDefault(), "ephemeral");
     }
 
-    @PostMapping
+    @PostMapping({V1, V2})
     void register(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
         answer(request, response, naming.register(params.instance(isEphemeral(params))));
     }
 
-    @PutMapping
+    @PutMapping({V1, V2})
     void update(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
-        InstanceRecord instance = params.instance(isEphemeral(params));
-        if (params.javaClient() && naming.find(instance.key(), instance.ephemeral()).isEmpty()) {
-            throw BadRequest.illegal("instance not exist: " + instance.key().address());
+        Api api = Api.of(request);
+        InstanceKey key = params.instanceKey();
+        boolean named = isEphemeral(params);
+        // Nacos 2.x edits the instance that is there, whichever kind the caller names
+        boolean other =
+                api.rules(naming.generation()) == Generation.V2
+                        && naming.find(key, named).isEmpty()
+                        && naming.find(key, !named).isPresent();
+        InstanceRecord instance = params.instance(named != other);
+        if ((api == Api.V2 || params.javaClient())
+                && naming.find(key, instance.ephemeral()).isEmpty()) {
+            throw BadRequest.illegal(
+                    ErrorCode.INSTANCE_ERROR, "instance not exist: " + key.address());
         }
         answer(request, response, naming.update(instance));
     }
 
-    @DeleteMapping
+    @DeleteMapping({V1, V2})
     void deregister(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
         answer(request, response, naming.deregister(params.instanceKey(), isEphemeral(params)));
@@ -80,12 +94,21 @@ public final class InstanceController {
             HttpServletRequest request,
             HttpServletResponse response,
             CompletableFuture<WriteResult> write) {
-        LateAnswer.send(request, response, write.thenApply(Answers::written));
+        LateAnswer.send(request, response, write.thenApply(Api.of(request)::written));
     }
 
-    @PutMapping("/beat")
+    @PutMapping({V1 + "/beat", V2 + "/beat"})
     void beat(HttpServletRequest request, HttpServletResponse response) {
-        Params params = new Params(request);
+        beat(new Params(request), request, response);
+    }
+
+    /** The heartbeat of clients before 0.8. */
+    @RequestMapping("/v1/ns/api/clientBeat")
+    void oldBeat(HttpServletRequest request, HttpServletResponse response) {
+        beat(new Params(request).renamed("dom", "serviceName"), request, response);
+    }
+
+    private void beat(Params params, HttpServletRequest request, HttpServletResponse response) {
         Optional<InstanceRecord> declared = params.find("beat").map(beat -> declared(params, beat));
         InstanceKey key = declared.map(InstanceRecord::key).orElseGet(params::instanceKey);
         LateAnswer.send(
@@ -126,7 +149,7 @@ public final class InstanceController {
         return Answers.json(node);
     }
 
-    @GetMapping
+    @GetMapping(V1)
     ResponseEntity<String> show(HttpServletRequest request) {
         InstanceKey key = new Params(request).instanceKey();
         return Answers.json(detail(naming.view().entry(key.service()), key, naming.generation()));
@@ -155,11 +178,20 @@ public final class InstanceController {
         return node;
     }
 
-    @GetMapping("/list")
+    @GetMapping(V1 + "/list")
     ResponseEntity<String> list(HttpServletRequest request) {
-        Params params = new Params(request);
-        ServiceSnapshot snapshot = naming.view().snapshot(params.service());
-        int udpPort = params.find("udpPort").isPresent() ? params.requiredInt("udpPort") : 0;
+        return list(new Params(request), request);
+    }
+
+    /** The list of clients before 0.8 and of DNS-F. */
+    @RequestMapping("/v1/ns/api/srvIPXT")
+    ResponseEntity<String> oldList(HttpServletRequest request) {
+        return list(new Params(request).renamed("dom", "serviceName"), request);
+    }
+
+    private ResponseEntity<String> list(Params params, HttpServletRequest request) {
+        ServiceSnapshot snapshot = naming.poll(params.service());
+        int udpPort = params.whole("udpPort", 0);
         boolean pushed =
                 udpPort > 0
                         && udp.subscribe(

@@ -10,35 +10,46 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.server.naming.BadRequest;
+import dev.catamaran.server.naming.ErrorCode;
 import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.InstanceRules;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServicePage;
+import dev.catamaran.server.naming.ServiceSelector;
 import dev.catamaran.server.naming.ServiceView;
-import dev.catamaran.server.ops.Envelope;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Api;
+import dev.catamaran.server.web.Envelope;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The 1.x calls about services and clusters (spec: legacy-raft 8.4). */
+/** The calls about services and clusters; v2 shares the writes (spec: legacy-raft 8.4). */
 @RestController
 public final class ServiceController {
 
     private static final String SERVICE = "/nacos/v1/ns/service";
+
+    private static final String SERVICE_V2 = "/nacos/v2/ns/service";
 
     private final NamingService naming;
 
@@ -46,31 +57,48 @@ public final class ServiceController {
         this.naming = naming;
     }
 
-    @PostMapping(SERVICE)
+    @PostMapping({SERVICE, SERVICE_V2})
     CompletableFuture<ResponseEntity<String>> create(HttpServletRequest request) {
         Params params = new Params(request);
         ServiceKey key = params.service();
         if (naming.exists(key)) {
             throw BadRequest.illegal(
+                    ErrorCode.SERVICE_ALREADY_EXISTS,
                     "specified service already exists, serviceName : " + key.grouped());
         }
         Selector selector =
                 params.find("selector").map(Forms::readSelector).orElseGet(Selector.None::new);
+        Api api = Api.of(request);
+        boolean ephemeral = api == Api.V2 && params.flag(false, "ephemeral");
         ServiceRecord service =
                 new ServiceRecord(
-                        key, threshold(params), params.metadata(), selector, LegacyExtras.NONE);
-        return write(new RegistryCommand.PutService(service));
+                        key,
+                        threshold(params),
+                        params.metadata(),
+                        selector,
+                        ephemeral,
+                        LegacyExtras.NONE);
+        return naming.write(new RegistryCommand.PutService(service)).thenApply(api::written);
     }
 
-    @PutMapping(SERVICE)
+    @PutMapping({SERVICE, SERVICE_V2})
     CompletableFuture<ResponseEntity<String>> update(HttpServletRequest request) {
         Params params = new Params(request);
+        Api api = Api.of(request);
         ServiceKey key = params.service();
-        params.required("protectThreshold");
+        if (api == Api.V1) {
+            params.required("protectThreshold");
+        }
         float threshold = threshold(params);
         SortedMap<String, String> metadata = params.metadata();
-        Optional<Selector> selector = params.find("selector").map(Forms::readSelector);
+        // Nacos 2.x resets a selector that is not named
+        boolean resets = api.rules(naming.generation()) == Generation.V2;
+        Optional<Selector> selector =
+                params.find("selector")
+                        .map(Forms::readSelector)
+                        .or(() -> resets ? Optional.of(new Selector.None()) : Optional.empty());
         return changed(
+                api,
                 key,
                 "service " + key.grouped() + " not found!",
                 entry ->
@@ -87,6 +115,7 @@ public final class ServiceController {
 
     /** Writes what follows from a service that has to be there. */
     private CompletableFuture<ResponseEntity<String>> changed(
+            Api api,
             ServiceKey key,
             String otherwise,
             Function<ServiceEntry, CompletableFuture<WriteResult>> change) {
@@ -94,8 +123,12 @@ public final class ServiceController {
                 .thenCompose(
                         entry ->
                                 change.apply(
-                                        entry.orElseThrow(() -> BadRequest.illegal(otherwise))))
-                .thenApply(Answers::written);
+                                        entry.orElseThrow(
+                                                () ->
+                                                        BadRequest.illegal(
+                                                                ErrorCode.SERVICE_NOT_FOUND,
+                                                                otherwise))))
+                .thenApply(api::written);
     }
 
     private static float threshold(Params params) {
@@ -106,15 +139,17 @@ public final class ServiceController {
         return (float) threshold;
     }
 
-    @DeleteMapping(SERVICE)
+    @DeleteMapping({SERVICE, SERVICE_V2})
     CompletableFuture<ResponseEntity<String>> remove(HttpServletRequest request) {
         ServiceKey key = new Params(request).service();
         return changed(
+                Api.of(request),
                 key,
                 "specified service not exist, serviceName : " + key.grouped(),
                 entry -> {
                     if (!entry.instances().isEmpty()) {
                         throw BadRequest.illegal(
+                                ErrorCode.SERVICE_DELETE_FAILURE,
                                 "specified service has instances, serviceName : " + key.grouped());
                     }
                     return naming.removeService(key);
@@ -132,29 +167,27 @@ public final class ServiceController {
         boolean useInstancePort = params.flag(false, "useInstancePort4Check");
         SortedMap<String, String> metadata = params.metadata();
         return changed(
+                Api.V1,
                 key,
                 "service not found:" + key.grouped(),
                 entry ->
-                        naming.write(
-                                new RegistryCommand.PutCluster(
-                                        new ClusterRecord(
-                                                new ClusterKey(key, name),
-                                                checker,
-                                                checkPort,
-                                                useInstancePort,
-                                                metadata,
-                                                Optional.ofNullable(entry.clusters().get(name))
-                                                        .map(ClusterRecord::extras)
-                                                        .orElse(LegacyExtras.NONE)))));
-    }
-
-    private CompletableFuture<ResponseEntity<String>> write(RegistryCommand command) {
-        return naming.write(command).thenApply(Answers::written);
+                        naming.putCluster(
+                                entry.service(),
+                                new ClusterRecord(
+                                        new ClusterKey(key, name),
+                                        checker,
+                                        checkPort,
+                                        useInstancePort,
+                                        metadata,
+                                        Optional.ofNullable(entry.clusters().get(name))
+                                                .map(ClusterRecord::extras)
+                                                .orElse(LegacyExtras.NONE))));
     }
 
     @GetMapping(SERVICE)
     ResponseEntity<String> show(HttpServletRequest request) {
-        return Answers.json(detail(found(naming.view(), new Params(request).service())));
+        return Answers.json(
+                detail(found(naming.view(), new Params(request).service(), naming.generation())));
     }
 
     /** The body of {@code GET /service}. */
@@ -181,26 +214,63 @@ public final class ServiceController {
         node.put("groupName", entry.key().group());
     }
 
-    static ServiceEntry found(ServiceView view, ServiceKey key) {
+    static ServiceEntry found(ServiceView view, ServiceKey key, Generation generation) {
+        String text = "service " + key.grouped() + " is not found!";
         return view.entry(key)
                 .orElseThrow(
-                        () -> BadRequest.notFound("service " + key.grouped() + " is not found!"));
+                        () ->
+                                generation == Generation.V1
+                                        ? BadRequest.notFound(text)
+                                        : BadRequest.illegal(ErrorCode.SERVICE_NOT_FOUND, text));
     }
 
+    /** Only Nacos 1.x knows a selector and the group {@code *}. */
     @GetMapping(SERVICE + "/list")
     ResponseEntity<String> list(HttpServletRequest request) {
-        return Answers.json(list(naming.view().services(), new Params(request)));
+        Params params = new Params(request);
+        Generation generation = naming.generation();
+        Optional<String> selector =
+                params.find("selector").filter(given -> generation == Generation.V1);
+        Collection<ServiceKey> services =
+                selector.isEmpty()
+                        ? naming.view().services()
+                        : naming
+                                .view()
+                                .entries(key -> key.namespace().equals(params.namespace()))
+                                .stream()
+                                .filter(ServiceSelector.parse(selector.get()))
+                                .map(ServiceEntry::key)
+                                .toList();
+        return Answers.json(list(services, params, generation));
     }
 
+    /** The names of all services by namespace, for DNS-F. */
+    @RequestMapping("/nacos/v1/ns/api/allDomNames")
+    ResponseEntity<String> allNames() {
+        SortedSet<ServiceKey> services = naming.view().services();
+        return Api.V1.data(
+                new AllNames(
+                        services.size(),
+                        services.stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                ServiceKey::namespace,
+                                                Collectors.mapping(
+                                                        ServiceKey::name, Collectors.toSet())))));
+    }
+
+    record AllNames(int count, Map<String, Set<String>> doms) {}
+
     /** The body of {@code GET /service/list}. */
-    public static ObjectNode list(Collection<ServiceKey> services, Params params) {
+    public static ObjectNode list(
+            Collection<ServiceKey> services, Params params, Generation generation) {
+        String group = params.text("groupName", ServiceKey.DEFAULT_GROUP);
+        int number = params.requiredInt("pageNo");
+        int size = params.requiredInt("pageSize");
         ServicePage page =
-                ServicePage.of(
-                        services,
-                        params.namespace(),
-                        params.text("groupName", ServiceKey.DEFAULT_GROUP),
-                        params.requiredInt("pageNo"),
-                        params.requiredInt("pageSize"));
+                group.equals("*") && generation == Generation.V1
+                        ? ServicePage.ofAllGroups(services, params.namespace(), number, size)
+                        : ServicePage.of(services, params.namespace(), group, number, size);
         ObjectNode node = Forms.JSON.createObjectNode();
         page.names().forEach(node.putArray("doms")::add);
         node.put("count", page.count());

@@ -1,4 +1,4 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web;
 
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

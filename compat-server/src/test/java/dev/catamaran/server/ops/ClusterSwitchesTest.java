@@ -8,6 +8,7 @@ import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.server.naming.LocalSwitches;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.transition.ManualWatch;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class HealthSwitchesTest {
+class ClusterSwitchesTest {
 
     private static final SwitchRecord OTHERS =
             SwitchRecord.DEFAULTS.with(SwitchField.HEALTH_CHECK_ENABLED, "false");
@@ -64,9 +65,10 @@ class HealthSwitchesTest {
         Map<Stack, MemoryStack> stacks = Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft);
         UpgradeState upgrade = new UpgradeState(phase, 3, Optional.empty(), false, "");
         WriteOrigin origin = new WriteOrigin(WriteOrigin.Kind.CLIENT, upgrade.epoch());
-        return new HealthSwitches(
+        return new ClusterSwitches(
                         Map.copyOf(stacks),
                         new ManualWatch(upgrade),
+                        new LocalSwitches(),
                         command ->
                                 stacks.get(upgrade.primary().orElseThrow()).submit(command, origin))
                 .change(entry, value)

@@ -6,31 +6,30 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.server.naming.LocalSwitches;
+import dev.catamaran.server.naming.SwitchEntries;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The cluster's switches of health checks, by the names that real servers take (spec: legacy-raft
- * 8.6). Like theirs, a change writes all switches as this member has them.
+ * The cluster's switches, by the names that Nacos takes (spec: legacy-raft 8.6). As in Nacos, a
+ * change writes all switches as this member has them.
  */
-public final class HealthSwitches {
-
-    private static final Map<String, SwitchField> ENTRIES =
-            Map.of(
-                    "check", SwitchField.HEALTH_CHECK_ENABLED,
-                    "healthCheckTimes", SwitchField.CHECK_TIMES);
+public final class ClusterSwitches {
 
     /** Beside a real leader of 1.x nobody can tell: then the copy here has to do. */
     private static final Duration CAUGHT_UP = Duration.ofSeconds(2);
 
     private final Map<Stack, RegistryStack> stacks;
     private final TransitionWatch watch;
+    private final LocalSwitches local;
     private final Function<RegistryCommand, CompletableFuture<WriteResult>> writes;
 
     /**
@@ -38,12 +37,15 @@ public final class HealthSwitches {
      *
      * @param stacks both stacks by id; the primary's are changed
      * @param watch which of them is the primary
+     * @param local what is set on this member alone
      * @param writes executes a client's write
      */
-    public HealthSwitches(
+    public ClusterSwitches(
             Map<Stack, RegistryStack> stacks,
             TransitionWatch watch,
+            LocalSwitches local,
             Function<RegistryCommand, CompletableFuture<WriteResult>> writes) {
+        this.local = local;
         this.stacks = Map.copyOf(stacks);
         this.watch = requireNonNull(watch, "watch is null");
         this.writes = requireNonNull(writes, "writes is null");
@@ -51,19 +53,35 @@ public final class HealthSwitches {
 
     /** Whether this is one of them. */
     static boolean has(String entry) {
-        return ENTRIES.containsKey(entry);
+        return SwitchEntries.names().contains(entry);
+    }
+
+    /** Why a value cannot be set; empty if it can. */
+    Optional<OpsAnswer> refusal(String entry, String value) {
+        try {
+            SwitchEntries.set(SwitchRecord.DEFAULTS, entry, value);
+            return Optional.empty();
+        } catch (IllegalArgumentException wrong) {
+            return Optional.of(
+                    new OpsAnswer(
+                            OpsAnswer.ILLEGAL,
+                            Reasons.one(
+                                            "bad-value",
+                                            "'" + value + "' is no value of " + entry,
+                                            String.valueOf(wrong.getMessage()))
+                                    .toString()));
+        }
+    }
+
+    /** Sets a value that has no {@link #refusal} on this member alone. */
+    void changeLocally(String entry, String value) {
+        local.change(stored(), switches -> SwitchEntries.set(switches, entry, value));
     }
 
     CompletableFuture<OpsAnswer> change(String entry, String value) {
-        SwitchField field = requireNonNull(ENTRIES.get(entry), "no such entry");
-        if (!SwitchRecord.fits(field.kind(), value)) {
-            return done(
-                    OpsAnswer.ILLEGAL,
-                    Reasons.one(
-                                    "bad-value",
-                                    "'" + value + "' is no value of " + entry,
-                                    "say true or false, or a whole number of times")
-                            .toString());
+        Optional<OpsAnswer> refusal = refusal(entry, value);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
         }
         Optional<RegistryStack> primary = watch.view().upgrade().primary().map(stacks::get);
         if (primary.isEmpty()) {
@@ -82,7 +100,7 @@ public final class HealthSwitches {
                 .thenCompose(
                         current ->
                                 current
-                                        ? write(known(stack).with(field, value))
+                                        ? write(changed(known(stack), entry, value))
                                         : done(
                                                 OpsAnswer.NOT_NOW,
                                                 Reasons.one(
@@ -94,8 +112,23 @@ public final class HealthSwitches {
                                                         .toString()));
     }
 
-    /** All of the cluster's switches as this member's copy has them, set or not. */
+    /**
+     * A write that repeats a value must still end what {@code debug=true} set on other members. It
+     * changes the checksum for that, which Nacos neither fills nor reads.
+     */
+    private static SwitchRecord changed(SwitchRecord before, String entry, String value) {
+        SwitchRecord after = SwitchEntries.set(before, entry, value);
+        return after.sameAs(before)
+                ? after.with(SwitchField.CHECKSUM, UUID.randomUUID().toString())
+                : after;
+    }
+
+    /** The switches that this member goes by, set or not. */
     SwitchRecord all() {
+        return local.over(stored()).with(SwitchField.CHECKSUM, "");
+    }
+
+    private SwitchRecord stored() {
         return known(requireNonNull(stacks.get(watch.view().upgrade().readable())));
     }
 
@@ -104,7 +137,8 @@ public final class HealthSwitches {
     }
 
     private CompletableFuture<OpsAnswer> write(SwitchRecord all) {
-        return writes.apply(new RegistryCommand.PutSwitches(all)).thenApply(HealthSwitches::answer);
+        return writes.apply(new RegistryCommand.PutSwitches(all))
+                .thenApply(ClusterSwitches::answer);
     }
 
     private static OpsAnswer answer(WriteResult result) {

@@ -1,0 +1,60 @@
+package dev.catamaran.server.naming;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LoadedLeases;
+import dev.catamaran.server.stack.MemoryStack;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class NamingServiceTest {
+    private static final ServiceKey ORDERS = ServiceKey.of("", "", "orders");
+
+    private final MemoryRegistry registry = new MemoryRegistry(new MemoryStack(Stack.JRAFT));
+    private final LeaseService leases = LoadedLeases.of("127.0.0.1:1");
+    private final NamingService naming = registry.naming("127.0.0.1:1", leases);
+
+    @Test
+    void aDisabledServiceIsRefusedUntilTheSwitch() {
+        naming.write(
+                        new RegistryCommand.PutService(
+                                ServiceRecord.ofDefaults(ORDERS)
+                                        .withExtras(LegacyExtras.NONE.with("enabled", "false"))))
+                .join();
+
+        assertThatThrownBy(() -> naming.poll(ORDERS))
+                .hasMessageContaining("service is disabled now");
+        registry.generation = Generation.V2;
+        assertThat(naming.poll(ORDERS).entry()).isPresent();
+    }
+
+    @Test
+    void aRecordOfTheOtherKindConflictsAfterTheSwitch() {
+        naming.write(new RegistryCommand.PutService(ServiceRecord.ofDefaults(ORDERS))).join();
+        naming.register(
+                        new InstanceRecord(
+                                new InstanceKey(ORDERS, "127.0.0.9", 80, ""),
+                                1,
+                                true,
+                                true,
+                                true,
+                                new TreeMap<>(),
+                                "",
+                                LegacyExtras.NONE))
+                .join();
+        HandOverCheck check = new HandOverCheck(registry, leases);
+
+        assertThat(check.get()).isEqualTo(HandOverCheck.Conflicts.NONE);
+        registry.generation = Generation.V2;
+        assertThat(check.get().wrongKind()).containsExactly(ORDERS.text());
+    }
+}
