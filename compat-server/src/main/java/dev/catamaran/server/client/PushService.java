@@ -29,6 +29,9 @@ public final class PushService {
 
     private static final long RETRY_MS = 1_000;
 
+    /** A stack that installs a snapshot does not name every service that it changes. */
+    private static final long RECHECK_MS = 10_000;
+
     private final ServiceView view;
     private final Clockwork clock;
     private final ScheduledExecutorService thread;
@@ -58,6 +61,8 @@ public final class PushService {
 
     public void start() {
         view.onChange(this::changed);
+        thread.scheduleWithFixedDelay(
+                this::changedAll, RECHECK_MS, RECHECK_MS, TimeUnit.MILLISECONDS);
         thread.scheduleWithFixedDelay(
                 Steady.work("push-retry", this::retry), RETRY_MS, RETRY_MS, TimeUnit.MILLISECONDS);
     }

@@ -39,7 +39,7 @@ public final class LeaseNode {
     private final AtomicBoolean overridesChanged = new AtomicBoolean();
     private volatile long flushedAt = Lease.NEVER;
     private volatile long warmAt;
-    private boolean loadWanted;
+    private volatile boolean loadWanted;
     private boolean saveFails;
 
     /** Exchanges ephemeral instances with Nacos servers. */
@@ -108,8 +108,7 @@ public final class LeaseNode {
         topology.refresh();
         Topology now = topology.get();
         replicator.setPeers(now.peers());
-        // a server whose kind is unknown has neither answered nor failed yet, which takes seconds
-        if (loadWanted && (!now.speaks(Topology.Dialect.UNKNOWN) || leases.nowMs() >= warmAt)) {
+        if (loadWanted) {
             loadWanted = false;
             load(now);
         }
@@ -133,20 +132,56 @@ public final class LeaseNode {
         }
     }
 
+    /** Another member's table is enough. Without one, every server must have answered or failed. */
     private void load(Topology now) {
-        any(now.peers().stream().map(peer -> replicator.fetch(peer, 0)).toList())
-                .thenCompose(
-                        fromMembers ->
-                                fromMembers
-                                        ? CompletableFuture.completedFuture("members")
-                                        : any(adapters.stream().map(Adapter::load).toList())
-                                                .thenApply(fromNacos -> fromNacos ? "nacos" : ""))
+        boolean lastAttempt = !now.speaks(Topology.Dialect.UNKNOWN) || leases.nowMs() >= warmAt;
+        fetchFromMembers(now)
                 .thenAccept(
-                        source -> {
-                            if (source.isEmpty()) {
-                                startCold();
+                        fetched -> {
+                            if (fetched) {
+                                loaded("members");
+                            } else if (lastAttempt) {
+                                loadFromNacos();
                             } else {
-                                loaded(source);
+                                loadWanted = true;
+                            }
+                        });
+    }
+
+    /**
+     * Completes with the first whole table, so that a stalled member does not hold up the start.
+     */
+    private CompletableFuture<Boolean> fetchFromMembers(Topology now) {
+        List<CompletableFuture<Boolean>> fetches =
+                now.peers().stream()
+                        .filter(now.present(Topology.Dialect.CATAMARAN)::contains)
+                        .map(peer -> replicator.fetch(peer, 0))
+                        .toList();
+        CompletableFuture<Boolean> first = any(fetches);
+        for (CompletableFuture<Boolean> fetch : fetches) {
+            fetch.thenAccept(
+                    whole -> {
+                        if (whole) {
+                            first.complete(true);
+                        }
+                    });
+        }
+        return first;
+    }
+
+    private void loadFromNacos() {
+        any(adapters.stream()
+                        .map(
+                                adapter ->
+                                        CompletableFuture.completedFuture(adapter)
+                                                .thenCompose(Adapter::load))
+                        .toList())
+                .thenAccept(
+                        answered -> {
+                            if (answered) {
+                                loaded("nacos");
+                            } else {
+                                startCold();
                             }
                         });
     }

@@ -116,9 +116,14 @@ public final class LeaseReplicator {
         }
         peer.heartbeatAt = heartbeat ? now : peer.heartbeatAt;
         peer.digestAt = digests ? now : peer.digestAt;
-        transport
-                .send(address, batch.get())
+        call(address, batch.get())
                 .whenComplete((reply, failure) -> sent(address, peer, batch.get(), reply, failure));
+    }
+
+    /** A transport that throws must not leave the member waiting for a reply for ever. */
+    private CompletableFuture<Reply> call(String address, LeaseBatch batch) {
+        return CompletableFuture.completedFuture(batch)
+                .thenCompose(same -> transport.send(address, same));
     }
 
     private void sent(
@@ -191,8 +196,7 @@ public final class LeaseReplicator {
 
     /** Merges a member's whole table into this one; the result says whether it was complete. */
     CompletableFuture<Boolean> fetch(String address, int fromBucket) {
-        return transport
-                .send(address, leases.call(table -> table.exchange().fetch(fromBucket)))
+        return call(address, leases.call(table -> table.exchange().fetch(fromBucket)))
                 .thenCompose(
                         page -> {
                             leases.run(table -> table.exchange().load(page));

@@ -1,6 +1,5 @@
 package dev.catamaran.server.naming;
 
-import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.OverrideRecord;
@@ -83,8 +82,12 @@ public final class ServiceView {
      *     clients keep the list that they have when they get an error
      */
     public ServiceSnapshot snapshot(ServiceKey key) {
+        return snapshot(key, true);
+    }
+
+    private ServiceSnapshot snapshot(ServiceKey key, boolean forConsumers) {
         ServiceEntry stored = registry.table().entry(key).orElse(null);
-        requireLeases(stored != null && !stored.instances().isEmpty());
+        requireLeases(!forConsumers || (stored != null && !stored.instances().isEmpty()));
         Leased leased = leases.call(table -> new Leased(table.instances(key), table.isListed(key)));
         Generation generation = registry.generation();
         if (stored == null && !leased.listed()) {
@@ -117,13 +120,11 @@ public final class ServiceView {
         return cached.snapshot();
     }
 
-    /**
-     * While clients register again after a cold start, services of persistent instances are served.
-     */
-    private void requireLeases(boolean hasPersistent) {
+    /** While clients register again after a cold start, only what may well be whole is served. */
+    private void requireLeases(boolean whileWarmingUp) {
         LeaseService.Status status = leases.status();
         if (status == LeaseService.Status.LOADING
-                || (status == LeaseService.Status.WARMING_UP && !hasPersistent)) {
+                || (status == LeaseService.Status.WARMING_UP && !whileWarmingUp)) {
             throw BadRequest.notNow(
                     "this member has just started and does not know all ephemeral instances yet;"
                             + " ask another, or again");
@@ -147,8 +148,9 @@ public final class ServiceView {
         return new ServiceEntry(stored.service(), stored.clusters(), instances);
     }
 
+    /** A service for operators, who are also answered while clients register after a cold start. */
     public Optional<ServiceEntry> entry(ServiceKey key) {
-        return snapshot(key).entry();
+        return snapshot(key, false).entry();
     }
 
     public Optional<InstanceRecord> instance(InstanceKey key) {
@@ -163,14 +165,9 @@ public final class ServiceView {
         return keys;
     }
 
-    /** The services that match, in order. After a cold start, at first only the stored ones. */
+    /** The services that match, in order. */
     public List<ServiceEntry> entries(Predicate<ServiceKey> wanted) {
-        RegistryTable stored = registry.table();
-        requireLeases(true);
-        boolean loaded = leases.isLoaded();
-        return services().stream()
-                .filter(wanted)
-                .flatMap(key -> (loaded ? entry(key) : stored.entry(key)).stream())
-                .toList();
+
+        return services().stream().filter(wanted).flatMap(key -> entry(key).stream()).toList();
     }
 }

@@ -65,7 +65,11 @@ final class LiveMember implements AutoCloseable {
                         all,
                         Map.of(),
                         Map.of());
-        ServerSettings read = ((Reading.Usable) reading).settings();
+        return start(((Reading.Usable) reading).settings());
+    }
+
+    /** Starts a member again on its home and address. */
+    static LiveMember start(ServerSettings read) {
         StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(read);
         return new LiveMember(
                 MemberApplication.start(read, ready, System.nanoTime(), () -> {}), all);

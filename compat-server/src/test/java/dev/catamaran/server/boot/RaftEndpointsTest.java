@@ -172,7 +172,8 @@ class RaftEndpointsTest {
         String distro = "/nacos/v1/ns/distro/datum";
         assertThat(call("PUT", distro, JSON, bytes(" {} ")))
                 .isEqualTo("400 caused: receive empty entity!;");
-        assertThat(call("PUT", distro, JSON, bytes("{\"a\":{}}"))).startsWith("501");
+        assertThat(call("PUT", distro, JSON, bytes("{\"a\":{}}")))
+                .startsWith("400 caused: a: is not the key");
     }
 
     /** Real servers pass on what their clients send to whom they take for the leader (1.1). */

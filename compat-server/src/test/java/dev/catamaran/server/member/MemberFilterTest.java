@@ -2,6 +2,7 @@ package dev.catamaran.server.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.server.lease.HttpLeaseTransport;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,6 +47,19 @@ class MemberFilterTest {
         assertThat(call(RAFT, "10.0.0.2")).isEqualTo(200);
         assertThat(call(RAFT, "10.0.0.9")).isEqualTo(403);
         assertThat(call("/nacos/v1/ns/instance", "10.0.0.9")).isEqualTo(200);
+    }
+
+    @Test
+    void onlyMembersMayExchangeEphemeralInstances() throws Exception {
+        for (String path :
+                List.of(
+                        "/nacos/v1/ns/distro/datum",
+                        "/nacos/v1/ns/distro/datums",
+                        "/nacos/v1/ns/distro/checksum",
+                        HttpLeaseTransport.PATH)) {
+            assertThat(call(path, "10.0.0.2")).as(path).isEqualTo(200);
+            assertThat(call(path, "10.0.0.9")).as(path).isEqualTo(403);
+        }
     }
 
     /** Its history is another: a vote or a beat of it would end in one of the two deleted. */

@@ -14,6 +14,7 @@ import dev.catamaran.server.member.ServerRpc;
 import dev.catamaran.server.rpc.Replies;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,11 +42,20 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     /** By then a new server has its share from the clients' own heartbeats. */
     private static final long HANDOVER_MS = 30_000;
 
+    /** Longer than a Nacos server takes from loading its snapshot to opening its port. */
+    private static final long MISSED_MS = 120_000;
+
     private final LeaseService leases;
     private final Supplier<Topology> topology;
     private final ServerRpc rpc;
     private final Executor executor;
     private final Map<String, Target> targets = new ConcurrentHashMap<>();
+
+    /**
+     * Leases that ended while a server was away, with the time. Its snapshot may still have them.
+     */
+    private final Map<LeaseChanges.Removal, Long> missed = new ConcurrentHashMap<>();
+
     private volatile boolean withdrawing;
     private long verifyAt;
 
@@ -66,7 +76,18 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         this.rpc = rpc;
         this.executor = executor;
         this.verifyAt = leases.nowMs();
-        leases.onChange(changes -> targets.values().forEach(target -> target.changed(changes)));
+        leases.onChange(this::changed);
+    }
+
+    private void changed(LeaseChanges changes) {
+        if (!changes.removals().isEmpty()
+                && topology.get().servers().stream()
+                        .anyMatch(
+                                server ->
+                                        !server.present() || server.dialect() == Dialect.UNKNOWN)) {
+            changes.removals().forEach(removal -> missed.put(removal, leases.nowMs()));
+        }
+        targets.values().forEach(target -> target.changed(changes.clients(), changes.removals()));
     }
 
     @Override
@@ -74,6 +95,8 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         Topology now = topology.get();
         List<String> servers = now.present(Dialect.GRPC);
         targets.keySet().retainAll(servers);
+        long oldest = leases.nowMs() - MISSED_MS;
+        missed.values().removeIf(endedAt -> endedAt < oldest);
         if (servers.isEmpty()) {
             return;
         }
@@ -82,8 +105,15 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
             verifyAt = leases.nowMs() + VERIFY_MS;
             List<String> clients = leases.call(LeaseTable::clients);
             for (String server : servers) {
-                targets.computeIfAbsent(server, added -> new Target(added, now, clients))
-                        .verify(clients);
+                Target target = targets.get(server);
+                if (target == null) {
+                    target = new Target(server, now, clients);
+                    targets.put(server, target);
+                    target.changed(
+                            missed.keySet().stream().map(LeaseChanges.Removal::client).toList(),
+                            missed.keySet());
+                }
+                target.verify(clients);
             }
         }
         targets.values().forEach(Target::resume);
@@ -129,9 +159,10 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
             changed.addAll(handover);
         }
 
-        synchronized void changed(LeaseChanges changes) {
-            changed.addAll(changes.clients());
-            for (LeaseChanges.Removal removal : changes.removals()) {
+        synchronized void changed(
+                Collection<String> clients, Collection<LeaseChanges.Removal> removals) {
+            changed.addAll(clients);
+            for (LeaseChanges.Removal removal : removals) {
                 // a member that died cannot withdraw its connections, so all others do
                 boolean abandoned = !removal.member().isEmpty() && !isPresent(removal.member());
                 boolean own =

@@ -1,0 +1,175 @@
+package dev.catamaran.server.boot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.write.ReadView;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** Ephemeral instances over HTTP at one whole member. */
+@Tag("slow")
+class EphemeralMemberTest {
+    private static final String INSTANCE = "/nacos/v1/ns/instance";
+    private static final String DATUM =
+            "com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@";
+
+    @TempDir static Path home;
+    private static LiveMember member;
+
+    @BeforeAll
+    static void start() throws IOException {
+        member = LiveMember.start(home, Map.of());
+        await().atMost(Duration.ofSeconds(60)).until(() -> member.bean(Readiness.class).ready());
+    }
+
+    @AfterAll
+    static void stop() {
+        member.close();
+    }
+
+    private static JsonNode hosts(String service) throws Exception {
+        return member.get(INSTANCE + "/list?serviceName=" + service).path("hosts");
+    }
+
+    private static String beat(String service, String json) throws Exception {
+        return member.send(
+                "PUT",
+                INSTANCE
+                        + "/beat?serviceName="
+                        + service
+                        + "&beat="
+                        + URLEncoder.encode(json, UTF_8),
+                "");
+    }
+
+    @Test
+    void aFullBeatRegistersAndALightOneDoesNot() throws Exception {
+        String light = INSTANCE + "/beat?serviceName=beating&ip=127.0.0.9&port=80";
+        assertThat(member.send("PUT", light, ""))
+                .isEqualTo("200 {\"clientBeatInterval\":5000,\"code\":20404}");
+
+        assertThat(
+                        beat(
+                                "beating",
+                                "{\"ip\":\"127.0.0.9\",\"port\":80,\"weight\":2,\"metadata\":{\"preserved.heart.beat.interval\":\"1000\"}}"))
+                .isEqualTo(
+                        "200 {\"clientBeatInterval\":1000,\"code\":10200,\"lightBeatEnabled\":true}");
+
+        assertThat(member.send("PUT", light, "")).contains("10200");
+        assertThat(hosts("beating").at("/0/weight").asDouble()).isEqualTo(2);
+        assertThat(member.bean(ReadView.class).readable().entry(ServiceKey.parse("beating")))
+                .isEmpty();
+    }
+
+    @Test
+    void listsBothKindsAndExpiresOnlyTheEphemeralOne() throws Exception {
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () ->
+                                member.send(
+                                                "POST",
+                                                INSTANCE
+                                                        + "?serviceName=mixed&ip=127.0.0.8&port=80&ephemeral=false",
+                                                "")
+                                        .equals("200 ok"));
+        member.send(
+                "POST",
+                INSTANCE
+                        + "?serviceName=mixed&ip=127.0.0.9&port=80&metadata=preserved.ip.delete.timeout=3000",
+                "");
+        assertThat(hosts("mixed")).hasSize(2);
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> hosts("mixed").size() == 1);
+        assertThat(hosts("mixed").at("/0/ephemeral").asBoolean()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{|'beat'",
+                "{\"port\":80}|'beat.ip'",
+                "{\"ip\":\"127.0.0.9\",\"port\":\"x\"}|'beat.port'",
+                "{\"ip\":\"127.0.0.9\",\"port\":80,\"metadata\":[]}|'beat.metadata'",
+                "{\"ip\":\"127.0.0.9\",\"port\":80,\"weight\":-1}|weights"
+            })
+    void aMalformedBeatNamesTheFieldAndChangesNothing(String json, String field) throws Exception {
+        assertThat(beat("malformed", json)).startsWith("400 ").contains(field);
+        assertThat(hosts("malformed")).isEmpty();
+    }
+
+    @Test
+    void takesAMessageOfDatumsWholeOrNotAtAll() throws Exception {
+        String datums =
+                """
+                {"%sgood":{"value":{"instanceList":[{"ip":"127.0.0.9","port":80}]}},
+                 "%sother":{"value":{"instanceList":[{"ip":"127.0.0.9","port":%s}]}}}
+                """;
+
+        assertThat(
+                        member.send(
+                                "PUT",
+                                "/nacos/v1/ns/distro/datum",
+                                datums.formatted(DATUM, DATUM, "[]")))
+                .startsWith("400 ")
+                .contains("other.value.instanceList[0].port");
+        assertThat(hosts("good")).isEmpty();
+
+        assertThat(
+                        member.send(
+                                "PUT",
+                                "/nacos/v1/ns/distro/datum",
+                                datums.formatted(DATUM, DATUM, "81")))
+                .isEqualTo("200 ok");
+        JsonNode given =
+                member.get("/nacos/v1/ns/distro/datums")
+                        .path(DATUM + "good")
+                        .at("/value/instanceList/0");
+        assertThat(given.path("ephemeral").asBoolean()).isTrue();
+        assertThat(given.path("lastBeat").asLong()).isGreaterThan(System.currentTimeMillis());
+    }
+
+    @Test
+    void afterAColdStartWaitsForClientsAndKeepsAnInstanceOffline(@TempDir Path own)
+            throws Exception {
+        String instance = INSTANCE + "?serviceName=cold&ip=127.0.0.9&port=80";
+        ServerSettings settings;
+        try (LiveMember first = LiveMember.start(own, Map.of())) {
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> first.send("POST", instance, "").equals("200 ok"));
+            assertThat(first.send("PUT", instance + "&enabled=false", "")).isEqualTo("200 ok");
+            settings = first.bean(ServerSettings.class);
+            StartChecks.close(first.bean(StartChecks.Outcome.Ready.class).lock());
+        }
+        try (LiveMember second = LiveMember.start(settings)) {
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> second.bean(Readiness.class).ready());
+            assertThat(second.send("GET", INSTANCE + "/list?serviceName=cold", ""))
+                    .startsWith("503 not now: this member has just started");
+
+            assertThat(second.send("POST", instance, "")).isEqualTo("200 ok");
+
+            assertThat(
+                            second.get(
+                                            "/nacos/v1/ns/catalog/instances?serviceName=cold&clusterName=DEFAULT&pageNo=1&pageSize=9")
+                                    .at("/list/0/enabled")
+                                    .asBoolean())
+                    .isFalse();
+        }
+    }
+}
