@@ -69,6 +69,7 @@ public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings)
                                 "-XX:+UseSerialGC",
                                 "-XX:MetaspaceSize=128m",
                                 "-XX:TieredStopAtLevel=1",
+                                "-XX:+UnlockDiagnosticVMOptions",
                                 "-XX:-BytecodeVerificationRemote",
                                 // Java 8 does not know --add-opens
                                 "-XX:+IgnoreUnrecognizedVMOptions",

@@ -30,7 +30,7 @@ final class Build {
                                     !name.matches(
                                             ".*\\.(report|resume|cache|pull|only|preferred-mode)"))
                     .sorted()
-                    .map(name -> " -D" + name + "=" + System.getProperty(name))
+                    .map(name -> " -D" + name + "=" + withoutFolders(System.getProperty(name)))
                     .collect(Collectors.joining());
 
     /** Made when it is first asked for: the classes do not change while tests run. */
@@ -39,6 +39,11 @@ final class Build {
     }
 
     private Build() {}
+
+    /** A supplied Nacos or Java is named by its file alone, since the report is published. */
+    private static String withoutFolders(String value) {
+        return value.replaceAll("(?<=^|,)\\s*[/~][^,]*/(?=[^,])", "");
+    }
 
     /** The report of this build. */
     static Pages pages() {

@@ -32,6 +32,7 @@ final class Applications implements AutoCloseable {
             List.of("app-0", "app-1", "app-2", "app-3", "app-4", "app-5");
 
     private static final int PORT = 8080;
+    private static final int GRPC_OFFSET = 1000;
     private static final int STEADY_CLIENTS = 3;
 
     /** So many short-lived providers run at once; each start ends the oldest. */
@@ -41,12 +42,13 @@ final class Applications implements AutoCloseable {
     private static final Duration SAMPLE_PAUSE = Duration.ofMillis(500);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
-    private record Provider(
-            NacosClient client, String service, String ip, Ending fate, @Nullable Relay relay) {
+    private record Provider(NacosClient client, String service, String ip) {
         String address() {
             return ip + ":" + PORT;
         }
     }
+
+    private record ShortLived(Provider provider, Relay relay, Ending fate) {}
 
     private final String version;
     private final Holder holder;
@@ -56,7 +58,7 @@ final class Applications implements AutoCloseable {
     private final Provider switchable;
     private final List<NacosClient> clients = new ArrayList<>();
     private final List<Relay> relays = new ArrayList<>();
-    private final Queue<Provider> shortLived = new ArrayDeque<>();
+    private final Queue<ShortLived> shortLived = new ArrayDeque<>();
     private int addresses;
     private int started;
     private boolean churning = true;
@@ -94,7 +96,7 @@ final class Applications implements AutoCloseable {
     }
 
     private Provider registerSteady(NacosClient client, String service) {
-        Provider provider = new Provider(client, service, newIp(), Ending.NONE, null);
+        Provider provider = new Provider(client, service, newIp());
         await("client " + version + " to register")
                 .atMost(START_LIMIT)
                 .pollDelay(Duration.ZERO)
@@ -120,7 +122,7 @@ final class Applications implements AutoCloseable {
             consumer.subscribe(service, subscriber::onEvent);
             background.repeat(SAMPLE_PAUSE, subscriber::sample);
         }
-        background.repeat(CHURN_PAUSE, this::churn);
+        background.repeat(CHURN_PAUSE, () -> churn(background));
     }
 
     /** Records each call of a listener, and between calls what the last one left it with. */
@@ -156,12 +158,12 @@ final class Applications implements AutoCloseable {
         this.churning = churning;
     }
 
-    private synchronized void churn() throws IOException {
+    private synchronized void churn(Background background) throws IOException {
         if (!churning) {
             return;
         }
         if (shortLived.size() >= SHORT_LIVED) {
-            end(shortLived.remove());
+            end(shortLived.remove(), background);
         }
         List<Ending> fates =
                 holder == Holder.HEARTBEATS
@@ -170,41 +172,45 @@ final class Applications implements AutoCloseable {
         // every service meets every fate
         Ending fate = fates.get((started + started / SERVICES.size()) % fates.size());
         String service = SERVICES.get(started++ % SERVICES.size());
-        Relay relay = fate == Ending.HOST_LOST ? new Relay(servers) : null;
-        if (relay != null) {
-            relays.add(relay);
-        }
-        NacosClient client = newClient(relay == null ? servers : relay.addresses());
-        Provider provider = new Provider(client, service, newIp(), fate, relay);
+        Relay relay = new Relay(servers, holder == Holder.CONNECTION ? GRPC_OFFSET : 0);
+        relays.add(relay);
+        Provider provider = new Provider(newClient(relay.addresses()), service, newIp());
         if (register(provider)) {
-            shortLived.add(provider);
+            shortLived.add(new ShortLived(provider, relay, fate));
         } else {
             // an application whose registration fails does not start
-            end(new Provider(client, service, provider.ip(), Ending.CRASHED, null));
+            end(new ShortLived(provider, relay, Ending.CRASHED), background);
         }
     }
 
-    private void end(Provider provider) throws IOException {
+    private void end(ShortLived application, Background background) throws IOException {
+        Provider provider = application.provider();
         NacosClient client = provider.client();
         long from = recorder.now();
-        Ending ending = provider.fate();
-        long deregistered = Recording.NEVER;
+        Ending ending = application.fate();
         if (ending == Ending.DEREGISTERED) {
-            deregistered =
-                    recorder.timed(
-                                    () ->
-                                            client.deregisterEphemeral(
-                                                    provider.service(), provider.ip(), PORT))
-                            .to();
-            ending = deregistered < Recording.NEVER ? ending : Ending.CRASHED;
-        } else if (provider.relay() != null) {
-            provider.relay().fallSilent();
+            try {
+                client.deregisterEphemeral(provider.service(), provider.ip(), PORT);
+            } catch (IOException refused) {
+                // the application exits all the same
+                ending = Ending.CRASHED;
+            }
         }
-        clients.remove(client);
-        client.close();
+        if (ending == Ending.HOST_LOST) {
+            application.relay().fallSilent();
+        } else {
+            application.relay().close();
+        }
         Ending how = ending;
-        Span when = new Span(from, Math.min(deregistered, recorder.now()));
+        Span when = new Span(from, recorder.now());
         recorder.update(provider.address(), lifetime -> lifetime.ended(how, when));
+        clients.remove(client);
+        background.once(
+                () -> {
+                    // closed amid its first attempts to reconnect, a 2.x client prints stack traces
+                    recorder.idle(Duration.ofSeconds(2));
+                    client.close();
+                });
     }
 
     /** An operator switches one provider off, or on again, through this server. */
@@ -235,8 +241,10 @@ final class Applications implements AutoCloseable {
     @Override
     public synchronized void close() throws IOException {
         churning = false;
-        for (NacosClient client : clients) {
-            client.close();
+        // each takes seconds to shut down
+        try (Background closing = new Background()) {
+            clients.forEach(client -> closing.once(client::close));
+            closing.finish();
         }
         for (Relay relay : relays) {
             relay.close();

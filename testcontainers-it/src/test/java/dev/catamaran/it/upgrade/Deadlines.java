@@ -91,8 +91,8 @@ final class Deadlines {
                 .filter(tenure -> tenure.role().isNacos())
                 .anyMatch(
                         tenure ->
-                                tenure.stopOrdered() - UNREPLICATED_MS <= acknowledged
-                                        && acknowledged <= tenure.running().to());
+                                tenure.stopping().from() - UNREPLICATED_MS <= acknowledged
+                                        && acknowledged <= tenure.stopping().to());
     }
 
     /** Whether an operator's switch may hide the instance at some time in this span. */

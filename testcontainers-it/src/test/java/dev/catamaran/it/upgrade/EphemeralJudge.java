@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Judges the ephemeral instances of a recording. A list counts against its server only if it is
@@ -45,6 +46,11 @@ final class EphemeralJudge {
     /** Rules 1 to 7, in the order of time. */
     List<Violation> violations() {
         List<Violation> all = new ArrayList<>(inListsOf(Role.CATAMARAN));
+        // members write to Nacos servers, so they can switch an instance on there
+        Stream.of(Role.NACOS_1, Role.NACOS_2, Role.CONSUMER)
+                .flatMap(role -> inListsOf(role).stream())
+                .filter(violation -> violation.rule() == Rule.SWITCHED_ON)
+                .forEach(all::add);
         run.quiets().forEach(quiet -> all.addAll(disagreements(quiet)));
         all.addAll(falseExpiries());
         all.sort(Comparator.comparingLong(Violation::time));

@@ -159,6 +159,14 @@ class EphemeralJudgeTest {
     }
 
     @Test
+    void anInstanceMustStayOffAtNacosServersToo() {
+        recorder.update("b", one -> one.switched(at(200), Span.NONE));
+        recorder.add(list(Role.NACOS_1, at(250), "b"));
+
+        assertThat(broken()).containsExactly(Rule.SWITCHED_ON);
+    }
+
+    @Test
     void consumersMustAgreeTenSecondsIntoQuietAndNacosAtItsEnd() {
         recorder.addQuiet(span(200, 230));
         recorder.add(list(Role.CONSUMER, at(209), "a"));

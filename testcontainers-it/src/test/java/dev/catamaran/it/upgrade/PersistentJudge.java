@@ -8,6 +8,7 @@ import dev.catamaran.it.upgrade.Recording.Span;
 import dev.catamaran.it.upgrade.Violation.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class PersistentJudge {
         NACOS_ALONE,
         /** Nacos 1.x acknowledged it while a 1.x server stopped, and no member ever showed it. */
         NACOS_STOPPING,
-        /** Only the copy of a Nacos 1.x server lacks it; every member shows it. */
+        /** Only copies of Nacos 1.x servers lack it; another server and every member show it. */
         NACOS_COPY,
         /** Anything else. */
         CATAMARAN
@@ -69,15 +70,19 @@ final class PersistentJudge {
     List<Loss> losses() {
         Map<Write, Loss> losses = new LinkedHashMap<>();
         for (Span quiet : run.quiets()) {
+            Map<String, List<Listing>> last = new HashMap<>();
             for (Write write : settledWrites(quiet)) {
+                List<Listing> lists =
+                        last.computeIfAbsent(
+                                write.instance().service(), service -> lastLists(service, quiet));
                 List<Listing> wrong =
-                        lastLists(write.instance().service(), quiet).stream()
+                        lists.stream()
                                 .filter(listing -> !write.showsIn(listing))
                                 .sorted(Comparator.comparing(one -> one.role() == Role.NACOS_1))
                                 .toList();
                 Loss known = losses.get(write);
                 if (!wrong.isEmpty() && (known == null || known.cause() == Cause.NACOS_COPY)) {
-                    losses.put(write, loss(write, wrong.get(0)));
+                    losses.put(write, loss(write, wrong.get(0), wrong.size() < lists.size()));
                 }
             }
         }
@@ -111,20 +116,20 @@ final class PersistentJudge {
         return List.copyOf(last.values());
     }
 
-    private Loss loss(Write write, Listing wrong) {
+    private Loss loss(Write write, Listing wrong, boolean shownElsewhere) {
         String subject = (write.present() ? "lacks " : "still has ") + write.instance();
         return new Loss(
-                cause(write, wrong),
+                cause(write, wrong, shownElsewhere),
                 new Violation(Rule.WRITE_UNDONE, wrong.observer(), subject, wrong.call().from()));
     }
 
     /** {@code wrong} is a Nacos 1.x server's list only if no other list is wrong. */
-    private Cause cause(Write write, Listing wrong) {
+    private Cause cause(Write write, Listing wrong, boolean shownElsewhere) {
+        if (wrong.role() == Role.NACOS_1 && shownElsewhere) {
+            return Cause.NACOS_COPY;
+        }
         if (!run.ran(Role.CATAMARAN, 0, wrong.call().to())) {
             return Cause.NACOS_ALONE;
-        }
-        if (wrong.role() == Role.NACOS_1) {
-            return Cause.NACOS_COPY;
         }
         Predicate<Listing> byMemberSince =
                 one -> one.role() == Role.CATAMARAN && write.time() <= one.call().from();
@@ -142,7 +147,7 @@ final class PersistentJudge {
                 .filter(tenure -> tenure.role() == Role.NACOS_1)
                 .anyMatch(
                         tenure ->
-                                tenure.stopOrdered() - BEFORE_STOP_MS <= time
+                                tenure.stopping().from() - BEFORE_STOP_MS <= time
                                         && time <= tenure.running().to() + AFTER_STOP_MS);
     }
 }

@@ -64,9 +64,9 @@ record Recording(
      * One run of one server process.
      *
      * @param running from its start until it has exited
-     * @param stopOrdered when it was sent SIGTERM
+     * @param stopping from SIGTERM until it answered no more; Nacos exits much later
      */
-    record Tenure(String name, Role role, Span running, long stopOrdered) {}
+    record Tenure(String name, Role role, Span running, Span stopping) {}
 
     /** One instance in a list. */
     record Host(String address, boolean healthy) {}

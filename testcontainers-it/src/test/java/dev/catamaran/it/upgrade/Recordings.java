@@ -32,11 +32,11 @@ final class Recordings {
     }
 
     static Tenure running(Role role, double from) {
-        return new Tenure(role.name(), role, new Span(ms(from), Recording.NEVER), Recording.NEVER);
+        return new Tenure(role.name(), role, new Span(ms(from), Recording.NEVER), Span.NONE);
     }
 
     static Tenure stopped(Role role, double second) {
-        return new Tenure("stopped " + role, role, span(0, second + 1), ms(second));
+        return new Tenure("stopped " + role, role, span(0, second + 1), at(second));
     }
 
     /** An address that ends in {@code !} is listed as unhealthy. */

@@ -11,24 +11,25 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Carries one client's gRPC connections to the servers, and can fall silent without closing them,
- * as the network does when the client's machine loses power.
+ * Carries one client's connections to the servers, so that its death has an exact time: a client
+ * takes seconds to shut down. Closing the relay is a crash; falling silent leaves the connections
+ * open, as when the client's machine loses power.
  */
 final class Relay implements Closeable {
 
-    private static final int GRPC_OFFSET = 1000;
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final List<String> addresses = new ArrayList<>();
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private volatile boolean silent;
 
-    Relay(List<String> servers) throws IOException {
+    /** The client connects to ports {@code portOffset} above those that it is given. */
+    Relay(List<String> servers, int portOffset) throws IOException {
         for (String server : servers) {
-            int target = Integer.parseInt(server.substring(server.indexOf(':') + 1)) + GRPC_OFFSET;
+            int target = Integer.parseInt(server.substring(server.indexOf(':') + 1)) + portOffset;
             ServerSocket listener = new ServerSocket(0, 0, LOOPBACK);
             sockets.add(listener);
-            addresses.add("127.0.0.1:" + (listener.getLocalPort() - GRPC_OFFSET));
+            addresses.add("127.0.0.1:" + (listener.getLocalPort() - portOffset));
             inThread(() -> accept(listener, target));
         }
     }
@@ -89,6 +90,7 @@ final class Relay implements Closeable {
 
     @Override
     public void close() throws IOException {
+        silent = true;
         for (Closeable socket : sockets) {
             socket.close();
         }

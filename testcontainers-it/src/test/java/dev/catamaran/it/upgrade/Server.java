@@ -12,6 +12,7 @@ import dev.catamaran.it.upgrade.Recording.Role;
 import dev.catamaran.it.upgrade.Recording.Span;
 import dev.catamaran.it.upgrade.Recording.Tenure;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,12 @@ final class Server {
 
     private final ServerNode node;
     private final Recorder recorder;
-    private volatile Tenure tenure = new Tenure("", Role.NACOS_1, Span.NONE, Recording.NEVER);
+    private volatile Tenure tenure = new Tenure("", Role.NACOS_1, Span.NONE, Span.NONE);
     private volatile boolean serving;
+
+    /** When a poll first found the port closed since the server was up. */
+    private volatile long closedAt = Recording.NEVER;
+
     private int starts;
 
     Server(ServerNode node, Recorder recorder) {
@@ -51,9 +56,9 @@ final class Server {
         return tenure.name();
     }
 
-    /** Whether a load balancer would send calls here; it notices a stop only after the exit. */
+    /** Whether a load balancer would send calls here. */
     boolean isServing() {
-        return serving;
+        return serving && closedAt == Recording.NEVER;
     }
 
     void start() throws IOException {
@@ -64,12 +69,13 @@ final class Server {
             role = Role.NACOS_1;
         }
         String name = node + " (start " + ++starts + ")";
-        record(new Tenure(name, role, new Span(recorder.now(), Recording.NEVER), Recording.NEVER));
+        record(new Tenure(name, role, new Span(recorder.now(), Recording.NEVER), Span.NONE));
         node.start();
     }
 
     void awaitUp() throws IOException {
         node.awaitUp(UP_LIMIT);
+        closedAt = Recording.NEVER;
         serving = true;
     }
 
@@ -79,7 +85,8 @@ final class Server {
         boolean exited = node.stop();
         serving = false;
         Span ran = new Span(tenure.running().from(), recorder.now());
-        record(new Tenure(name(), role(), ran, ordered));
+        Span stopping = new Span(ordered, Math.min(closedAt, ran.to()));
+        record(new Tenure(name(), role(), ran, stopping));
         if (role() == Role.CATAMARAN) {
             assertThat(exited).as("%s exits within 30 s of SIGTERM", name()).isTrue();
         }
@@ -94,6 +101,7 @@ final class Server {
     void poll(List<String> services) {
         for (String service : services) {
             Tenure asked = tenure;
+            boolean wasServing = serving;
             long from = recorder.now();
             NacosApi.Reply reply;
             try {
@@ -101,7 +109,12 @@ final class Server {
                         api().get(
                                         "/v1/ns/instance/list",
                                         Map.of("serviceName", "DEFAULT_GROUP@@" + service));
-            } catch (IOException down) {
+            } catch (ConnectException closed) {
+                if (wasServing) {
+                    closedAt = Math.min(closedAt, recorder.now());
+                }
+                return;
+            } catch (IOException noAnswer) {
                 return;
             }
             Span call = new Span(from, recorder.now());

@@ -101,27 +101,23 @@ final class UpgradeRun implements AutoCloseable {
         applications.forEach(one -> one.setEnabled(true, servers.get(0).api()));
     }
 
-    /** Replaces one server, with the expiry checks of the other Nacos servers paused. */
+    /** Replaces one server, with the expiry checks of the other Nacos 1.x servers paused. */
     void replace(int index, ServerKind next, Recorder.Call onceUp) throws IOException {
         Server server = servers.get(index);
         List<Server> paused =
-                servers.stream().filter(one -> one != server && one.role().isNacos()).toList();
+                servers.stream()
+                        .filter(one -> one != server && one.role() == Role.NACOS_1)
+                        .toList();
         long from = recorder.now();
         for (Server other : paused) {
             other.setChecks(false);
         }
-        log("stopping " + server.name());
-        server.stop();
-        if (server.role() == Role.NACOS_1 && !next.equals(first) && hasFilesWithoutRecords()) {
-            server.node().wipe();
+        try {
+            swap(server, next);
+        } finally {
+            recorder.addStep(new Span(from, recorder.now()));
         }
-        server.node().become(next);
-        server.start();
-        log("started " + server.name());
-        server.awaitUp();
-        awaitAgreement();
         long agreed = recorder.now();
-        recorder.addStep(new Span(from, agreed));
         log("the member lists agree");
         onceUp.run();
         if (!paused.isEmpty()) {
@@ -132,6 +128,19 @@ final class UpgradeRun implements AutoCloseable {
             recorder.addPause(new Span(from, recorder.now()));
             log("expiry checks resumed");
         }
+    }
+
+    private void swap(Server server, ServerKind next) throws IOException {
+        log("stopping " + server.name());
+        server.stop();
+        if (server.role() == Role.NACOS_1 && !next.equals(first) && hasFilesWithoutRecords()) {
+            server.node().wipe();
+        }
+        server.node().become(next);
+        server.start();
+        log("started " + server.name());
+        server.awaitUp();
+        awaitAgreement();
     }
 
     /** The runbook starts a member on an empty home after these two versions. */
@@ -169,6 +178,15 @@ final class UpgradeRun implements AutoCloseable {
      * later, and until the Nacos servers have caught up or used up their time for it.
      */
     void quiet() {
+        quiet(EphemeralJudge.NACOS_AGREEMENT_MS);
+    }
+
+    /** The same without waiting for Nacos servers, where they are not judged. */
+    void shortQuiet() {
+        quiet(0);
+    }
+
+    private void quiet(long nacosLimitMs) {
         applications.forEach(one -> one.setChurning(false));
         long from = recorder.now();
         long judgedFrom = from + EphemeralJudge.AGREEMENT_MS;
@@ -180,7 +198,7 @@ final class UpgradeRun implements AutoCloseable {
                         () -> listsSince(judgedFrom),
                         count -> count == (long) SERVERS * SERVICES.size());
         Span quiet = new Span(from, recorder.now());
-        while (nacosLags(quiet) && quiet.to() < from + EphemeralJudge.NACOS_AGREEMENT_MS) {
+        while (quiet.to() < from + nacosLimitMs && nacosLags(quiet)) {
             recorder.idle(Duration.ofSeconds(2));
             quiet = new Span(from, recorder.now());
         }
@@ -242,10 +260,10 @@ final class UpgradeRun implements AutoCloseable {
             applications.forEach(one -> one.setChurning(false));
             Recording recording = recording();
             background.close();
+            cluster.kill();
             for (Applications one : applications) {
                 one.close();
             }
-            cluster.kill();
             JsonMapper.shared().writeValue(evidence.resolve("recording.json"), recording);
             for (ServerNode node : cluster.nodes()) {
                 if (Files.isDirectory(node.logs())) {

@@ -22,7 +22,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +48,20 @@ class WholeUpgradeIT {
 
     /** Three phases of this length let dead instances expire among members alone. */
     private static final Duration IN_EACH_PHASE = Duration.ofSeconds(10);
+
+    /** With the last two quiet periods, time for Nacos to expire what it wrongly takes for dead. */
+    private static final Duration AFTER_LAST_STEP = Duration.ofSeconds(15);
+
+    /** The threads of a client that dies may throw; that is no reason to end a wait. */
+    @BeforeAll
+    static void ignoreUncaughtExceptions() {
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
+
+    @AfterAll
+    static void restoreAwaitility() {
+        Awaitility.catchUncaughtExceptionsByDefault();
+    }
 
     static List<SuppliedNacos> nacos1() throws IOException {
         List<SuppliedNacos> given = SuppliedNacos.given(1);
@@ -88,6 +105,7 @@ class WholeUpgradeIT {
                 run.replace(i, successor, () -> {});
                 run.quiet();
             }
+            run.idle(AFTER_LAST_STEP);
             recording = end(run);
         }
 
@@ -118,7 +136,7 @@ class WholeUpgradeIT {
                 begin(run);
                 for (int i = 0; i < UpgradeRun.SERVERS; i++) {
                     run.replace(i, server, () -> {});
-                    run.quiet();
+                    run.shortQuiet();
                 }
                 recording = end(run);
             }
@@ -139,10 +157,7 @@ class WholeUpgradeIT {
         if (!given.isEmpty()) {
             return given.get(0).on(database).setting(WARMUP, "true");
         }
-        return RealServers.nacos(PUBLISHED_2)
-                .withExternalDatabase()
-                .setting(WARMUP, "true")
-                .jvmOption("-Dcatamaran.health.checks=true");
+        return RealServers.nacos(PUBLISHED_2).withExternalDatabase().setting(WARMUP, "true");
     }
 
     private static void begin(UpgradeRun run) throws IOException {
@@ -175,10 +190,10 @@ class WholeUpgradeIT {
                             Witness.figure(title, who, value);
                             lines.add("  " + title + ": " + value);
                         });
+        lines.forEach(System.out::println);
         new PersistentJudge(recording)
                 .losses()
                 .forEach(loss -> lines.add("  " + loss.cause() + " " + loss.violation()));
-        lines.forEach(System.out::println);
         violations.forEach(violation -> lines.add(violation.toString()));
         Files.write(evidence.resolve("result.txt"), lines);
     }
