@@ -1,0 +1,7 @@
+package example;
+
+/** What the provider offers. */
+public interface NameService {
+
+    String name();
+}
