@@ -148,28 +148,25 @@ class EphemeralMemberTest {
     void afterAColdStartWaitsForClientsAndKeepsAnInstanceOffline(@TempDir Path own)
             throws Exception {
         String instance = INSTANCE + "?serviceName=cold&ip=127.0.0.9&port=80";
-        ServerSettings settings;
         try (LiveMember first = LiveMember.start(own, Map.of())) {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> first.send("POST", instance, "").equals("200 ok"));
             assertThat(first.send("PUT", instance + "&enabled=false", "")).isEqualTo("200 ok");
-            settings = first.bean(ServerSettings.class);
-            StartChecks.close(first.bean(StartChecks.Outcome.Ready.class).lock());
-        }
-        try (LiveMember second = LiveMember.start(settings)) {
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> second.bean(Readiness.class).ready());
-            assertThat(second.send("GET", INSTANCE + "/list?serviceName=cold", ""))
-                    .startsWith("503 not now: this member has just started");
+            try (LiveMember second = first.restart()) {
+                await().atMost(Duration.ofSeconds(60))
+                        .until(() -> second.bean(Readiness.class).ready());
+                assertThat(second.send("GET", INSTANCE + "/list?serviceName=cold", ""))
+                        .startsWith("503 not now: this member has just started");
 
-            assertThat(second.send("POST", instance, "")).isEqualTo("200 ok");
+                assertThat(second.send("POST", instance, "")).isEqualTo("200 ok");
 
-            assertThat(
-                            second.get(
-                                            "/nacos/v1/ns/catalog/instances?serviceName=cold&clusterName=DEFAULT&pageNo=1&pageSize=9")
-                                    .at("/list/0/enabled")
-                                    .asBoolean())
-                    .isFalse();
+                assertThat(
+                                second.get(
+                                                "/nacos/v1/ns/catalog/instances?serviceName=cold&clusterName=DEFAULT&pageNo=1&pageSize=9")
+                                        .at("/list/0/enabled")
+                                        .asBoolean())
+                        .isFalse();
+            }
         }
     }
 }

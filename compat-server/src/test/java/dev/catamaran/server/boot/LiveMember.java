@@ -65,11 +65,7 @@ final class LiveMember implements AutoCloseable {
                         all,
                         Map.of(),
                         Map.of());
-        return start(((Reading.Usable) reading).settings());
-    }
-
-    /** Starts a member again on its home and address. */
-    static LiveMember start(ServerSettings read) {
+        ServerSettings read = ((Reading.Usable) reading).settings();
         StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(read);
         return new LiveMember(
                 MemberApplication.start(read, ready, System.nanoTime(), () -> {}), all);
