@@ -28,11 +28,33 @@ class ArchitectureTest {
     static final ArchRule SPRING_IS_IN_THE_SHELL_ONLY =
             noClasses()
                     .that()
-                    .resideOutsideOfPackages(
-                            SERVER + ".boot..", SERVER + ".web..", SERVER + ".ops..")
+                    .resideOutsideOfPackages(SERVER + ".boot..", SERVER + ".web..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("org.springframework..");
+
+    @ArchTest
+    static final ArchRule SERVICES_KNOW_NO_CONTROLLER =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            SERVER + ".naming..",
+                            SERVER + ".client..",
+                            SERVER + ".lease..",
+                            SERVER + ".ops..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(SERVER + ".web..", SERVER + ".grpc..");
+
+    /** A lease in a stack would keep the digests at a fence from ever being equal. */
+    @ArchTest
+    static final ArchRule LEASES_KNOW_NEITHER_STACK_NOR_MIRROR =
+            noClasses()
+                    .that()
+                    .resideInAPackage(SERVER + ".lease..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(SERVER + ".stack..", SERVER + ".mirror..");
 
     @ArchTest
     static final ArchRule BEANS_ARE_MADE_IN_BOOT_ONLY =

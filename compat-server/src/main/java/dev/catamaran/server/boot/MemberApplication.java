@@ -48,7 +48,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
     WebBeans.class
 })
 @ComponentScan(
-        basePackages = {"dev.catamaran.server.web", "dev.catamaran.server.ops"},
+        basePackages = "dev.catamaran.server.web",
         useDefaultFilters = false,
         includeFilters =
                 @ComponentScan.Filter(

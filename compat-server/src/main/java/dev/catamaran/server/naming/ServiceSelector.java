@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
  * The {@code selector} of a service list in Nacos 1.x, such as {@code INSTANCE.metadata.a = 'b'}.
  */
 public final class ServiceSelector {
+    /** Nacos ignores the second word, and clients say {@code label} as well as {@code metadata}. */
     private static final Pattern EXPRESSION =
-            Pattern.compile("(INSTANCE|SERVICE)\\.metadata\\.([^=]+)=(.+)");
+            Pattern.compile("(INSTANCE|SERVICE)\\.\\w+\\.([^=]+)=(.+)");
 
     private ServiceSelector() {}
 

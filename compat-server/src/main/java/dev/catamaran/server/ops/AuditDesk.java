@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AuditDesk {
 
     /** Path below {@code /catamaran/v1/internal/} on which members send notes to the leader. */
-    static final String PATH = "audit";
+    public static final String PATH = "audit";
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditDesk.class);
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -71,7 +71,7 @@ public final class AuditDesk {
      * Notes something, from any member; what does not get on record, because nobody leads the
      * group, is in this member's log.
      */
-    void tell(
+    public void tell(
             AuditNote.Kind kind,
             Optional<Caller> caller,
             String what,
@@ -124,7 +124,7 @@ public final class AuditDesk {
     }
 
     /** A note that another member sent. */
-    CompletableFuture<OpsAnswer> recordHere(byte[] body) {
+    public CompletableFuture<OpsAnswer> recordHere(byte[] body) {
         AuditNote note;
         try {
             note = JSON.readValue(body, AuditNote.class);

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * Who calls. There is no login yet: the name is what the caller says of itself, and the address is
  * that of whoever connected, which may be a proxy.
  */
-final class Callers {
+public final class Callers {
 
     /** Header in which an operator, or the proxy that has checked one, gives a name. */
     static final String HEADER = "X-Catamaran-Operator";
@@ -22,13 +22,13 @@ final class Callers {
 
     private Callers() {}
 
-    static Caller of(HttpServletRequest request) {
+    public static Caller of(HttpServletRequest request) {
         return new Caller(
                 name(request.getHeader(HEADER)), false, requireNonNull(request.getRemoteAddr()));
     }
 
     /** The caller of whom another member tells; only members reach what asks this. */
-    static Caller told(HttpServletRequest request) {
+    public static Caller told(HttpServletRequest request) {
         String address = request.getParameter(ADDRESS);
         return new Caller(
                 name(request.getParameter(NAME)), false, address == null ? "" : name(address));
@@ -46,7 +46,7 @@ final class Callers {
     }
 
     /** The caller with the name from an order's text, where it has given no other. */
-    static Caller named(Caller caller, String by) {
+    public static Caller named(Caller caller, String by) {
         return caller.name().isEmpty()
                 ? new Caller(name(by), caller.proved(), caller.address())
                 : caller;

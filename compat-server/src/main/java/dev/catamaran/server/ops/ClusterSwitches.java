@@ -52,12 +52,12 @@ public final class ClusterSwitches {
     }
 
     /** Whether this is one of them. */
-    static boolean has(String entry) {
+    public static boolean has(String entry) {
         return SwitchEntries.names().contains(entry);
     }
 
     /** Why a value cannot be set; empty if it can. */
-    Optional<OpsAnswer> refusal(String entry, String value) {
+    public Optional<OpsAnswer> refusal(String entry, String value) {
         try {
             SwitchEntries.set(SwitchRecord.DEFAULTS, entry, value);
             return Optional.empty();
@@ -74,11 +74,11 @@ public final class ClusterSwitches {
     }
 
     /** Sets a value that has no {@link #refusal} on this member alone. */
-    void changeLocally(String entry, String value) {
+    public void changeLocally(String entry, String value) {
         local.change(stored(), switches -> SwitchEntries.set(switches, entry, value));
     }
 
-    CompletableFuture<OpsAnswer> change(String entry, String value) {
+    public CompletableFuture<OpsAnswer> change(String entry, String value) {
         Optional<OpsAnswer> refusal = refusal(entry, value);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
@@ -124,7 +124,7 @@ public final class ClusterSwitches {
     }
 
     /** The switches that this member goes by, set or not. */
-    SwitchRecord all() {
+    public SwitchRecord all() {
         return local.over(stored()).with(SwitchField.CHECKSUM, "");
     }
 

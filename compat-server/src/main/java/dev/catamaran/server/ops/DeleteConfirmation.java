@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 public final class DeleteConfirmation {
 
     /** Path below {@code /catamaran/v1/} and {@code /catamaran/v1/internal/}. */
-    static final String PATH = "mirror/confirm-deletes";
+    public static final String PATH = "mirror/confirm-deletes";
 
     private static final Logger LOG = LoggerFactory.getLogger(DeleteConfirmation.class);
     private static final String WHAT = "confirm deletions that the mirror holds back";
@@ -51,7 +51,7 @@ public final class DeleteConfirmation {
      * @param confirm whether the deletions are meant
      * @param held how many the operator has seen; empty for all that are held back
      */
-    record Word(boolean confirm, OptionalInt held, String reason, String by) {
+    public record Word(boolean confirm, OptionalInt held, String reason, String by) {
 
         private static final Set<String> FIELDS = Set.of("confirm", "held", "reason", "by");
 
@@ -60,7 +60,7 @@ public final class DeleteConfirmation {
          *
          * @throws IllegalArgumentException saying what is wrong with it
          */
-        static Word read(byte[] body) {
+        public static Word read(byte[] body) {
             JsonNode node = OrderJson.object(body);
             OrderJson.check(node, FIELDS);
             JsonNode held = node.path("held");
@@ -79,7 +79,7 @@ public final class DeleteConfirmation {
          *
          * @param shown path at which they can be looked at
          */
-        Optional<OpsAnswer> refusal(int now, String shown) {
+        public Optional<OpsAnswer> refusal(int now, String shown) {
             if (now == 0) {
                 return refused("nothing is held back", "look at GET " + shown);
             }
@@ -95,20 +95,20 @@ public final class DeleteConfirmation {
         }
 
         /** For the audit. */
-        Map<String, String> details(int now) {
+        public Map<String, String> details(int now) {
             return Map.of("held", Integer.toString(now), "reason", reason);
         }
     }
 
     /** Confirms, wherever the mirror runs. */
-    CompletableFuture<OpsAnswer> confirm(byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> confirm(byte[] body, Caller caller) {
         return group.isLeader()
                 ? confirmHere(body, caller)
                 : leadership.forward("POST", PATH + "?" + Callers.query(caller), body);
     }
 
     /** Confirms on this member; the word is on record before it is followed, or refused. */
-    CompletableFuture<OpsAnswer> confirmHere(byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> confirmHere(byte[] body, Caller caller) {
         Word word;
         try {
             word = Word.read(body);

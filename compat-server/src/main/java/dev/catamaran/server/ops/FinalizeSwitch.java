@@ -66,7 +66,7 @@ public final class FinalizeSwitch {
      * @param dryRun whether only to say what would be decided
      * @param caller who asks
      */
-    CompletableFuture<OpsAnswer> change(
+    public CompletableFuture<OpsAnswer> change(
             String entry, String value, boolean debug, boolean dryRun, Caller caller) {
         if (!entry.equals(ENTRY)) {
             return refuse(

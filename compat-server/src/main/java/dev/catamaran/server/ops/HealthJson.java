@@ -6,13 +6,13 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A member's health checks as its status shows them. */
-final class HealthJson {
+public final class HealthJson {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private HealthJson() {}
 
-    static ObjectNode of(HealthStatus status) {
+    public static ObjectNode of(HealthStatus status) {
         ObjectNode node = JSON.createObjectNode();
         node.put("reach", status.reach().name().toLowerCase(Locale.ROOT));
         node.put("working", status.working());

@@ -89,7 +89,7 @@ public final class Leadership {
     }
 
     /** An order, wherever the leader is. */
-    CompletableFuture<OpsAnswer> order(OrderJson.Kind kind, byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> order(OrderJson.Kind kind, byte[] body, Caller caller) {
         try {
             OrderJson.read(kind, body);
         } catch (IllegalArgumentException illegal) {
@@ -101,7 +101,7 @@ public final class Leadership {
     }
 
     /** An order that this member itself must judge; it is on record before it is. */
-    CompletableFuture<OpsAnswer> orderHere(OrderJson.Kind kind, byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> orderHere(OrderJson.Kind kind, byte[] body, Caller caller) {
         Order order;
         try {
             order = OrderJson.read(kind, body);
@@ -155,7 +155,7 @@ public final class Leadership {
                         });
     }
 
-    static OpsAnswer illegal(IllegalArgumentException illegal) {
+    public static OpsAnswer illegal(IllegalArgumentException illegal) {
         return new OpsAnswer(
                 OpsAnswer.ILLEGAL,
                 Reasons.one(
@@ -195,7 +195,7 @@ public final class Leadership {
     }
 
     /** Why the cluster stays where it is, as the leader sees it. */
-    CompletableFuture<OpsAnswer> explain() {
+    public CompletableFuture<OpsAnswer> explain() {
         return group.isLeader()
                 ? CompletableFuture.completedFuture(explainHere())
                 : forward("GET", "explain", NO_BODY)
@@ -208,7 +208,7 @@ public final class Leadership {
     }
 
     /** Why the cluster stays where it is, as this member sees it. */
-    OpsAnswer explainHere() {
+    public OpsAnswer explainHere() {
         List<Reason> reasons =
                 Judge.explain(
                         group.applied().upgrade(),
@@ -220,7 +220,7 @@ public final class Leadership {
     }
 
     /** Asks the leader; on trouble the answer says so. */
-    CompletableFuture<OpsAnswer> forward(String method, String path, byte[] body) {
+    public CompletableFuture<OpsAnswer> forward(String method, String path, byte[] body) {
         Optional<String> leader = group.leader();
         if (leader.isEmpty()) {
             return CompletableFuture.completedFuture(noLeader(NO_LEADER));

@@ -60,7 +60,7 @@ public final class MovePlans {
      * The answer with the plan in it, where this member has judged a dry run that would move the
      * cluster; any other as it is.
      */
-    CompletableFuture<OpsAnswer> added(OrderJson.Kind kind, byte[] body, OpsAnswer answer) {
+    public CompletableFuture<OpsAnswer> added(OrderJson.Kind kind, byte[] body, OpsAnswer answer) {
         if (kind != OrderJson.Kind.PHASE
                 || answer.status() != OpsAnswer.OK
                 || !group.isLeader()

@@ -9,14 +9,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What moved the cluster, as {@code GET /catamaran/v1/history} tells it. */
-final class MovesJson {
+public final class MovesJson {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private MovesJson() {}
 
     /** An object with the moves, oldest first. */
-    static String of(List<Move> moves) {
+    public static String of(List<Move> moves) {
         ObjectNode node = JSON.createObjectNode();
         ArrayNode array = node.putArray("moves");
         moves.forEach(move -> put(array.addObject(), move));

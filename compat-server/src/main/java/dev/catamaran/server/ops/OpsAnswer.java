@@ -8,15 +8,15 @@ import static java.util.Objects.requireNonNull;
  * @param status HTTP status
  * @param json the body
  */
-record OpsAnswer(int status, String json) {
+public record OpsAnswer(int status, String json) {
 
-    static final int OK = 200;
-    static final int ILLEGAL = 400;
-    static final int REFUSED = 409;
+    public static final int OK = 200;
+    public static final int ILLEGAL = 400;
+    public static final int REFUSED = 409;
     static final int UNKNOWN = 500;
-    static final int NOT_NOW = 503;
+    public static final int NOT_NOW = 503;
 
-    OpsAnswer {
+    public OpsAnswer {
         requireNonNull(json, "json is null");
     }
 }

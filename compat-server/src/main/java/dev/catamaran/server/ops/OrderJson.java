@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Orders as operators send them. Refuses unknown fields, so that a misspelt dryRun never moves. */
-final class OrderJson {
+public final class OrderJson {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Set<String> MOVE = Set.of("to", "dryRun", "confirm", "reason", "by");
@@ -20,7 +20,7 @@ final class OrderJson {
     private OrderJson() {}
 
     /** What can be ordered. */
-    enum Kind {
+    public enum Kind {
         PHASE,
         HOLD,
         RELEASE;

@@ -86,12 +86,12 @@ public final class Preflight {
     record Finding(String check, String member, String evidence, String danger, String advice) {}
 
     /** By what members show each other that they are members. */
-    IdentityKind identity() {
+    public IdentityKind identity() {
         return identity;
     }
 
     /** All findings as a JSON array; empty when nothing is dangerous now. */
-    ArrayNode json() {
+    public ArrayNode json() {
         ArrayNode array = JSON.createArrayNode();
         for (Finding finding : findings()) {
             ObjectNode node = array.addObject();

@@ -45,7 +45,7 @@ public final class ProofDesk {
     }
 
     /** The way back on this member; empty where there is none to prove. */
-    Optional<ObjectNode> wayBackHere() {
+    public Optional<ObjectNode> wayBackHere() {
         return wayBack.known().map(this::json);
     }
 
@@ -66,7 +66,7 @@ public final class ProofDesk {
     }
 
     /** All members' copies, as this one knows them while it decides. */
-    ObjectNode copiesHere() {
+    public ObjectNode copiesHere() {
         CopiesCheck.Report report = copies.report();
         ObjectNode node = JSON.createObjectNode();
         node.put("comparedAt", at(report.copies().lookedAtMs()));
@@ -95,7 +95,7 @@ public final class ProofDesk {
     }
 
     /** An explanation of the judge, with what was found besides; of other answers nothing. */
-    OpsAnswer added(OpsAnswer explanation) {
+    public OpsAnswer added(OpsAnswer explanation) {
         if (explanation.status() != OpsAnswer.OK) {
             return explanation;
         }

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** All raft groups of the cluster in one picture, and in words whether it is a good one. Pure. */
-final class RaftDesk {
+public final class RaftDesk {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -42,7 +42,7 @@ final class RaftDesk {
      * @param shared whether real servers and ours are in the same groups; until then each kind has
      *     groups of its own by the same names
      */
-    static ObjectNode json(List<MemberInfo> members, boolean shared) {
+    public static ObjectNode json(List<MemberInfo> members, boolean shared) {
         List<Part> parts =
                 shared
                         ? List.of(part("all", members, members))

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reasons of the judge as JSON, the same in explanations and refusals. */
-final class Reasons {
+public final class Reasons {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -40,7 +40,7 @@ final class Reasons {
     }
 
     /** One refusal in the same shape, for what the judge never gets to see. */
-    static ArrayNode one(String rule, String evidence, String change) {
+    public static ArrayNode one(String rule, String evidence, String change) {
         ArrayNode array = JSON.createArrayNode();
         ObjectNode node = array.addObject();
         node.put("rule", rule.toLowerCase(Locale.ROOT));

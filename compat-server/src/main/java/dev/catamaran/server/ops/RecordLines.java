@@ -14,13 +14,13 @@ import tools.jackson.databind.node.ObjectNode;
  * Canonical records as one line of JSON each: the same for both stacks, all fields that count in
  * the digest and no others.
  */
-final class RecordLines {
+public final class RecordLines {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private RecordLines() {}
 
-    static String line(RegistryRecord record) {
+    public static String line(RegistryRecord record) {
         ObjectNode node = JSON.createObjectNode();
         if (record instanceof ServiceRecord service) {
             node.put("kind", "service");

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class ResyncDesk {
 
     /** Path below {@code /catamaran/v1/} and {@code /catamaran/v1/internal/}. */
-    static final String PATH = "resync";
+    public static final String PATH = "resync";
 
     private static final Logger LOG = LoggerFactory.getLogger(ResyncDesk.class);
 
@@ -52,7 +52,7 @@ public final class ResyncDesk {
     }
 
     /** An order, wherever the mirror runs. */
-    CompletableFuture<OpsAnswer> order(byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> order(byte[] body, Caller caller) {
         try {
             ResyncJson.read(body);
         } catch (IllegalArgumentException illegal) {
@@ -64,7 +64,7 @@ public final class ResyncDesk {
     }
 
     /** An order that this member itself carries out; it is on record before it does. */
-    CompletableFuture<OpsAnswer> orderHere(byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> orderHere(byte[] body, Caller caller) {
         ResyncJson.Wanted wanted;
         try {
             wanted = ResyncJson.read(body);

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ScaleDesk {
 
     /** Path below {@code /catamaran/v1/} and {@code /catamaran/v1/internal/}. */
-    static final String PATH = "members";
+    public static final String PATH = "members";
 
     /** Where members tell each other of their lists, and write into them. */
     static final String SEAT = Leadership.INTERNAL + "seat";
@@ -82,13 +82,13 @@ public final class ScaleDesk {
     }
 
     /** How the lists and groups stand. */
-    CompletableFuture<OpsAnswer> look() {
+    public CompletableFuture<OpsAnswer> look() {
         return scenes.read(Optional.empty())
                 .thenApply(scene -> new OpsAnswer(OK, ScaleJson.scene(scene).toString()));
     }
 
     /** An order, wherever the leader is. */
-    CompletableFuture<OpsAnswer> order(byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> order(byte[] body, Caller caller) {
         try {
             ScaleJson.read(body);
         } catch (IllegalArgumentException illegal) {
@@ -100,7 +100,7 @@ public final class ScaleDesk {
     }
 
     /** An order that this member itself carries out; it is on record before it does. */
-    CompletableFuture<OpsAnswer> orderHere(byte[] body, Caller caller) {
+    public CompletableFuture<OpsAnswer> orderHere(byte[] body, Caller caller) {
         ScaleJson.Wanted wanted;
         try {
             wanted = ScaleJson.read(body);

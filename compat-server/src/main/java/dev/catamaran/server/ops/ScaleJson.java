@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Orders to let a member come or go, and what is said of the lists, as JSON. */
-final class ScaleJson {
+public final class ScaleJson {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Set<String> FIELDS = Set.of("join", "leave", "dryRun", "reason", "by");
@@ -26,7 +26,7 @@ final class ScaleJson {
      * @param member who it is about
      * @param comes whether that member joins
      */
-    record Wanted(String member, boolean comes, boolean dryRun, String reason, String by) {
+    public record Wanted(String member, boolean comes, boolean dryRun, String reason, String by) {
         String text() {
             return (comes ? "join of " : "leave of ") + member;
         }
@@ -37,7 +37,7 @@ final class ScaleJson {
      *
      * @throws IllegalArgumentException saying what is wrong with it
      */
-    static Wanted read(byte[] body) {
+    public static Wanted read(byte[] body) {
         JsonNode node = OrderJson.object(body);
         OrderJson.check(node, FIELDS);
         String joins = OrderJson.text(node, "join");
@@ -96,7 +96,7 @@ final class ScaleJson {
         return node;
     }
 
-    static ObjectNode seat(Seat seat) {
+    public static ObjectNode seat(Seat seat) {
         ObjectNode node = JSON.createObjectNode();
         node.put("member", seat.member()).put("ready", seat.ready()).put("empty", seat.empty());
         node.put("source", seat.source()).put("writable", seat.writable());
@@ -111,7 +111,7 @@ final class ScaleJson {
     }
 
     /** What a member answered of itself; empty if it is no such answer. */
-    static Optional<Seat> seat(byte[] body) {
+    public static Optional<Seat> seat(byte[] body) {
         try {
             JsonNode node = JSON.readTree(body);
             String refused = node.path("notTaken").asString("");

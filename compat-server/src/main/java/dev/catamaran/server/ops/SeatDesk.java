@@ -46,7 +46,7 @@ public final class SeatDesk {
     }
 
     /** This member's own seat. */
-    Seat seat() {
+    public Seat seat() {
         List<String> listed = list.get().listed();
         Optional<String> refused = list.refused();
         List<String> written = listed;
@@ -79,7 +79,7 @@ public final class SeatDesk {
     }
 
     /** Writes a member into this one's list, or takes it out; empty if that is done. */
-    Optional<String> edit(String member, boolean comes) {
+    public Optional<String> edit(String member, boolean comes) {
         if (source.isEmpty()) {
             return Optional.of("its list stands in " + TOLD);
         }

@@ -130,7 +130,7 @@ public final class StatusReport implements Readiness {
     }
 
     /** Whether this member knows the phase at all. */
-    boolean phaseKnown() {
+    public boolean phaseKnown() {
         return watch.view().phaseKnown();
     }
 
@@ -139,7 +139,7 @@ public final class StatusReport implements Readiness {
      *
      * @param status OK where it is the answer, NOT_NOW where it refuses one
      */
-    OpsAnswer phaseUnknown(int status) {
+    public OpsAnswer phaseUnknown(int status) {
         return new OpsAnswer(
                 status,
                 Reasons.one(
@@ -154,7 +154,7 @@ public final class StatusReport implements Readiness {
     }
 
     /** The report, with the mirror's part as the member that runs the mirror told it. */
-    ObjectNode json(ObjectNode mirrorPart) {
+    public ObjectNode json(ObjectNode mirrorPart) {
         TransitionView view = watch.view();
         UpgradeState state = view.upgrade();
         ObjectNode node = JSON.createObjectNode();
@@ -260,7 +260,7 @@ public final class StatusReport implements Readiness {
     }
 
     /** The mirror as this member knows it. */
-    ObjectNode mirrorHere() {
+    public ObjectNode mirrorHere() {
         MirrorStatus status = mirror.status();
         ObjectNode node = JSON.createObjectNode();
         node.put("running", status.running());
@@ -285,11 +285,11 @@ public final class StatusReport implements Readiness {
         return node;
     }
 
-    RegistryStack stack(Stack id) {
+    public RegistryStack stack(Stack id) {
         return requireNonNull(stacks.get(id), "no such stack");
     }
 
-    static String name(Stack id) {
+    public static String name(Stack id) {
         return id.name().toLowerCase(Locale.ROOT);
     }
 }

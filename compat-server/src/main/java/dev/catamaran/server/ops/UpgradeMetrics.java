@@ -55,7 +55,7 @@ public final class UpgradeMetrics {
     }
 
     /** Whether the mirror may still be needed: the meaning of the real switch. */
-    boolean doubleWriteEnabled() {
+    public boolean doubleWriteEnabled() {
         return watch.view().upgrade().phase() != Phase.FINALIZED;
     }
 
@@ -64,7 +64,7 @@ public final class UpgradeMetrics {
      *
      * @param tasks records that the mirror still has to carry over
      */
-    Map<String, Object> values(long tasks) {
+    public Map<String, Object> values(long tasks) {
         UpgradeState state = watch.view().upgrade();
         RegistryTable legacy = table(Stack.LEGACY);
         RegistryTable jraft = table(Stack.JRAFT);
@@ -121,7 +121,7 @@ public final class UpgradeMetrics {
     }
 
     /** One line for each value, as a real server prints them. */
-    static String text(Map<String, Object> values) {
+    public static String text(Map<String, Object> values) {
         StringBuilder text = new StringBuilder();
         values.forEach(
                 (name, value) -> {
@@ -135,7 +135,7 @@ public final class UpgradeMetrics {
     }
 
     /** The same as one JSON object. */
-    static String json(Map<String, Object> values) {
+    public static String json(Map<String, Object> values) {
         ObjectNode node = JSON.createObjectNode();
         values.forEach(
                 (name, value) -> {

@@ -186,7 +186,7 @@ class NamingApiTest {
         String list = V1 + "service/list?namespaceId=lists&pageNo=1&pageSize=20000&groupName=*";
 
         assertThat(get(list).path("doms")).hasToString("[\"DEFAULT_GROUP@@b\",\"G@@a\"]");
-        assertThat(get(list, "selector", selector("SERVICE.metadata.team = 'x'")).path("doms"))
+        assertThat(get(list, "selector", selector("SERVICE.label.team = 'x'")).path("doms"))
                 .hasToString("[\"G@@a\"]");
         assertThat(get(list, "selector", selector("INSTANCE.metadata.zone = 'y'")).path("doms"))
                 .hasToString("[\"DEFAULT_GROUP@@b\"]");
@@ -377,6 +377,7 @@ class NamingApiTest {
                 .contains(":ephemeral", ":persist");
         assertThat(call("PATCH", V1 + "instance?serviceName=mixed2&ip=127.0.0.9&port=9&weight=1"))
                 .startsWith("404 ");
+        assertThat(call("GET", V1 + "catalog/service?serviceName=unknown")).startsWith("404 ");
         ok("PUT", "instance?serviceName=mixed2&ip=127.0.0.9&port=2&weight=4");
         JsonNode edited = get(V1 + "instance/list?serviceName=mixed2").at("/hosts/1");
         assertThat(edited.path("weight").asDouble()).isEqualTo(4);

@@ -5,8 +5,8 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
-import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.Params;
+import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.web.Answers;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,10 +29,19 @@ public final class CatalogController {
         this.view = view;
     }
 
+    private ServiceEntry found(ServiceKey key) {
+        ServiceSnapshot snapshot = view.snapshot(key);
+        return snapshot.entry()
+                .orElseThrow(
+                        () ->
+                                BadRequest.notFound(
+                                        "service " + key.grouped() + " is not found!",
+                                        snapshot.generation()));
+    }
+
     @GetMapping("/service")
     ResponseEntity<String> service(HttpServletRequest request) {
-        ServiceEntry entry =
-                ServiceController.found(view, new Params(request).service(), Generation.V1);
+        ServiceEntry entry = found(new Params(request).service());
         ObjectNode node = Forms.JSON.createObjectNode();
         ObjectNode service = node.putObject("service");
         service.put("name", entry.key().name());
@@ -48,7 +57,7 @@ public final class CatalogController {
         String cluster = params.required("clusterName");
         int page = Math.max(1, params.requiredInt("pageNo"));
         int size = Math.max(0, params.requiredInt("pageSize"));
-        ServiceEntry entry = ServiceController.found(view, params.service(), Generation.V1);
+        ServiceEntry entry = found(params.service());
         if (!Forms.clusters(entry).containsKey(cluster)) {
             throw BadRequest.notFound("cluster " + cluster + " is not found!");
         }

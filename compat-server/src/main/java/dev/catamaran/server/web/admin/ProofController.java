@@ -1,7 +1,10 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.ops.Leadership;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.ProofDesk;
 import dev.catamaran.server.proof.CopyDesk;
 import dev.catamaran.server.transition.TransitionGroup;
 import jakarta.servlet.http.HttpServletRequest;

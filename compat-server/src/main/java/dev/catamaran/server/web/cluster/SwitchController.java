@@ -1,10 +1,17 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.cluster;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.registry.v1.SwitchesJson;
+import dev.catamaran.server.ops.AuditDesk;
+import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.ClusterSwitches;
+import dev.catamaran.server.ops.FinalizeSwitch;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.StatusReport;
+import dev.catamaran.server.ops.UpgradeMetrics;
 import dev.catamaran.server.transition.AuditNote;
 import dev.catamaran.server.transition.Caller;
 import dev.catamaran.server.web.Envelope;

@@ -1,8 +1,12 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.cluster;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.mirror.Mirror;
+import dev.catamaran.server.ops.Leadership;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.StatusReport;
+import dev.catamaran.server.ops.UpgradeMetrics;
 import dev.catamaran.server.transition.TransitionGroup;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,6 +7,19 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.server.health.HealthChecks;
+import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.DeleteConfirmation;
+import dev.catamaran.server.ops.HealthJson;
+import dev.catamaran.server.ops.Leadership;
+import dev.catamaran.server.ops.MovePlans;
+import dev.catamaran.server.ops.MovesJson;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.OrderJson;
+import dev.catamaran.server.ops.Preflight;
+import dev.catamaran.server.ops.ProofDesk;
+import dev.catamaran.server.ops.Reasons;
+import dev.catamaran.server.ops.RecordLines;
+import dev.catamaran.server.ops.StatusReport;
 import dev.catamaran.server.transition.TransitionGroup;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;

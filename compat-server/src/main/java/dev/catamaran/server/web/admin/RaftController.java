@@ -1,9 +1,10 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.server.member.MemberDirectory;
+import dev.catamaran.server.ops.RaftDesk;
 import dev.catamaran.server.transition.TransitionWatch;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

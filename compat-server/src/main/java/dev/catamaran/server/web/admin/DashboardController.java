@@ -1,4 +1,4 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import java.io.IOException;
 import java.io.InputStream;

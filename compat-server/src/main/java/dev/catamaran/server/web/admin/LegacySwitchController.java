@@ -1,9 +1,13 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.legacyraft.shared.SwitchOrder.Objection;
 import dev.catamaran.server.member.RealServers;
+import dev.catamaran.server.ops.AuditDesk;
+import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.Reasons;
 import dev.catamaran.server.stack.legacy.SwitchDesk;
 import dev.catamaran.server.transition.AuditNote;
 import jakarta.servlet.http.HttpServletRequest;
@@ -30,9 +34,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @RestController
 @RequestMapping("/catamaran/v1/legacy/switch")
-final class SwitchOps {
+final class LegacySwitchController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SwitchOps.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LegacySwitchController.class);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** Long enough to give the order to each member by hand. */
@@ -42,7 +46,7 @@ final class SwitchOps {
     private final RealServers real;
     private final AuditDesk audit;
 
-    SwitchOps(SwitchDesk desk, RealServers real, AuditDesk audit) {
+    LegacySwitchController(SwitchDesk desk, RealServers real, AuditDesk audit) {
         this.audit = requireNonNull(audit, "audit is null");
         this.desk = requireNonNull(desk, "desk is null");
         this.real = requireNonNull(real, "real is null");

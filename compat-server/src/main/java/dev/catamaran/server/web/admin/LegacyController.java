@@ -1,4 +1,4 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
@@ -6,6 +6,11 @@ import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.RealServers;
+import dev.catamaran.server.ops.AuditDesk;
+import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.DeleteConfirmation;
+import dev.catamaran.server.ops.Leadership;
+import dev.catamaran.server.ops.OpsAnswer;
 import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.transition.AuditNote;
 import jakarta.servlet.http.HttpServletRequest;
@@ -28,9 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** This member in the 1.x raft, and what a leader wants deleted there that was held back. */
 @RestController
 @RequestMapping("/catamaran/v1/legacy")
-final class LegacyOps {
+final class LegacyController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LegacyOps.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LegacyController.class);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** Keys that are named; the rest is counted. */
@@ -43,7 +48,8 @@ final class LegacyOps {
     private final RealServers real;
     private final AuditDesk audit;
 
-    LegacyOps(LegacyStack stack, MemberDirectory members, RealServers real, AuditDesk audit) {
+    LegacyController(
+            LegacyStack stack, MemberDirectory members, RealServers real, AuditDesk audit) {
         this.audit = requireNonNull(audit, "audit is null");
         this.stack = requireNonNull(stack, "stack is null");
         this.members = requireNonNull(members, "members is null");

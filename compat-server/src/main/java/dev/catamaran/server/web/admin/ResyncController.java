@@ -1,7 +1,10 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.ResyncDesk;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

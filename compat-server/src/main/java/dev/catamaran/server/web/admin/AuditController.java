@@ -1,7 +1,8 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.ops.AuditDesk;
 import dev.catamaran.server.transition.AuditTrail;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;

@@ -1,7 +1,14 @@
-package dev.catamaran.server.ops;
+package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.Leadership;
+import dev.catamaran.server.ops.OpsAnswer;
+import dev.catamaran.server.ops.Reasons;
+import dev.catamaran.server.ops.ScaleDesk;
+import dev.catamaran.server.ops.ScaleJson;
+import dev.catamaran.server.ops.SeatDesk;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Optional;
