@@ -8,6 +8,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.server.health.CheckDuties;
+import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.rpc.Payload;
@@ -506,6 +507,13 @@ class NamingApiTest {
     void namesOf2xSurviveARestartAndCanBeRemoved() throws Exception {
         List<String> all = Stream.concat(NAMES_OF_1X.stream(), NAMES_OF_2X.stream()).toList();
         atEveryAddress("POST", NAMES_OF_2X);
+        String raft = "127.0.0.1:" + MemberInfo.raftPort(member.bean(ServerSettings.class).port());
+        assertThat(
+                        member.send(
+                                "POST",
+                                "/nacos/v2/core/ops/raft",
+                                "{\"command\":\"doSnapshot\",\"value\":\"" + raft + "\"}"))
+                .startsWith("200 {\"code\":200,");
         restart();
         assertEveryAddress(all);
         assertThat(stored("web").ephemeral()).isTrue();
