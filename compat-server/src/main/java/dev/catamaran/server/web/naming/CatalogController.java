@@ -5,8 +5,8 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
+import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
-import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.web.Answers;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,20 +23,21 @@ import tools.jackson.databind.node.ObjectNode;
 @RequestMapping("/nacos/v1/ns/catalog")
 public final class CatalogController {
 
+    private final NamingService naming;
     private final ServiceView view;
 
-    CatalogController(ServiceView view) {
-        this.view = view;
+    CatalogController(NamingService naming) {
+        this.naming = naming;
+        this.view = naming.view();
     }
 
     private ServiceEntry found(ServiceKey key) {
-        ServiceSnapshot snapshot = view.snapshot(key);
-        return snapshot.entry()
+        return view.entry(key)
                 .orElseThrow(
                         () ->
                                 BadRequest.notFound(
                                         "service " + key.grouped() + " is not found!",
-                                        snapshot.generation()));
+                                        naming.generation()));
     }
 
     @GetMapping("/service")
