@@ -30,7 +30,7 @@ class AddressServerIT {
 
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Map<String, String> INSTANCE =
-            Map.of("serviceName", "kept", "ip", "10.7.0.1", "port", "80", "ephemeral", "false");
+            Map.of("serviceName", "kept", "ip", "127.7.0.1", "port", "80", "ephemeral", "false");
 
     private volatile String told = "";
 

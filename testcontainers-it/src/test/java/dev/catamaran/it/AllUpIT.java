@@ -149,7 +149,7 @@ class AllUpIT {
         ServiceHistory history = new ServiceHistory("", service);
         for (int i = 0; i < 12; i++) {
             ServerNode node = cluster.node(i % 3);
-            String ip = "10.7.0." + (i + 1);
+            String ip = "127.7.0." + (i + 1);
             Map<String, String> instance =
                     Map.of("serviceName", service, "ip", ip, "port", "80", "ephemeral", "false");
             history.note(
@@ -181,8 +181,8 @@ class AllUpIT {
     }
 
     /**
-     * Nobody listens at these instances, and the real servers here check nothing: so just those
-     * turn unhealthy, on all three, that a real server takes for the share of ours.
+     * Nobody listens at these instances, so all turn unhealthy on all three servers; two of them
+     * only if the Catamaran member checks the share that Nacos leaves to it.
      */
     private static void awaitOurShareChecked(ServerCluster cluster) throws IOException {
         NacosApi real = cluster.node(0).api();
@@ -208,7 +208,8 @@ class AllUpIT {
         for (ServerNode node : cluster.nodes()) {
             await(node + " knows what ours has checked")
                     .atMost(Duration.ofMinutes(2))
-                    .untilAsserted(() -> assertThat(unhealthy(node)).isEqualTo(share));
+                    .untilAsserted(
+                            () -> assertThat(unhealthy(node)).containsExactly(1, 2, 3, 4, 5, 6));
         }
     }
 

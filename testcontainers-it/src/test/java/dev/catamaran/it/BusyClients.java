@@ -46,7 +46,7 @@ final class BusyClients implements AutoCloseable {
     private void work(ServerNode member, int network) {
         try {
             for (int n = 0; !end.await(PAUSE_MS, TimeUnit.MILLISECONDS); n++) {
-                String ip = "10.%d.%d.%d".formatted(network, n / 250, 1 + n % 250);
+                String ip = "127.%d.%d.%d".formatted(40 + network, n / 250, 1 + n % 250);
                 if (history.register(member, ip) && n % 2 == 1) {
                     history.remove(member, ip);
                 }

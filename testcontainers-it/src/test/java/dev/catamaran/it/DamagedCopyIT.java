@@ -134,7 +134,7 @@ class DamagedCopyIT {
     @Test
     void aRecordThatOnlyOneMemberHasInTheSecondaryGoesWhenItIsRegisteredAndDeregistered()
             throws Exception {
-        String extra = INSTANCE + "?serviceName=kept&ip=10.0.0.2&port=80&ephemeral=false";
+        String extra = INSTANCE + "?serviceName=kept&ip=127.8.0.2&port=80&ephemeral=false";
         mirrored("POST", extra);
         Path old = folder.resolve("old");
         copyFiles(snapshotOfOdd(), Files.createDirectory(old));
@@ -150,8 +150,8 @@ class DamagedCopyIT {
 
         cluster.climb(fleet.addresses(), Phase.JRAFT);
         assertThat(send("GET", odd.address(), INSTANCE + "/list?serviceName=kept", ""))
-                .contains("10.0.0.1")
-                .doesNotContain("10.0.0.2");
+                .contains("127.8.0.1")
+                .doesNotContain("127.8.0.2");
     }
 
     /** A call, and what it comes to in both stacks of all members. */
@@ -230,7 +230,7 @@ class DamagedCopyIT {
     }
 
     private void write(int weight) {
-        String call = INSTANCE + "?serviceName=kept&ip=10.0.0.1&port=80&ephemeral=false&weight=";
+        String call = INSTANCE + "?serviceName=kept&ip=127.8.0.1&port=80&ephemeral=false&weight=";
         await("an acknowledged write")
                 .atMost(SOON)
                 .until(() -> send("POST", sound, call + weight, "").equals("ok"));

@@ -107,8 +107,8 @@ class DoctorIT {
         try (ServerCluster two = plan.prepare()) {
             two.start();
             ServerNode server = two.node(0);
-            register(server, "10.7.0.1", false);
-            register(server, "10.7.0.2", true);
+            register(server, "127.7.0.1", false);
+            register(server, "127.7.0.2", true);
             awaitNamed(server, "services-never-balance", "mixed");
             assertThat(examined(server, "--to", "2.0.4"))
                     .contains("planned-hop-rocksdb-downgrade")

@@ -34,7 +34,7 @@ class FallenBackIT {
             cluster.start();
             cluster.awaitUp();
             reals.forEach(RealSeat::awaitUpgraded);
-            List<String> written = List.of("10.9.1.0", "10.9.1.1", "10.9.1.2");
+            List<String> written = List.of("127.9.1.0", "127.9.1.1", "127.9.1.2");
             for (int i = 0; i < reals.size(); i++) {
                 reals.get(i).write(written.get(i));
             }
@@ -70,9 +70,9 @@ class FallenBackIT {
             for (RealSeat real : reals) {
                 real.awaitListed(written);
             }
-            fallen.write("10.9.1.3");
+            fallen.write("127.9.1.3");
             for (RealSeat real : reals) {
-                real.awaitListed(List.of("10.9.1.0", "10.9.1.1", "10.9.1.2", "10.9.1.3"));
+                real.awaitListed(List.of("127.9.1.0", "127.9.1.1", "127.9.1.2", "127.9.1.3"));
                 assertThat(real.isUpgraded()).as("%s", real).isTrue();
             }
         }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class FullDiskLeaderIT {
 
-    private static final String QUERY = "?serviceName=kept&ip=10.0.0.1&port=80&ephemeral=false";
+    private static final String QUERY = "?serviceName=kept&ip=127.8.0.1&port=80&ephemeral=false";
 
     @TempDir Path folder;
 

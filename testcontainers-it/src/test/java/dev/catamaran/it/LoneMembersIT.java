@@ -158,7 +158,7 @@ class LoneMembersIT {
                                 "/v1/ns/instance",
                                 Map.of(
                                         "serviceName", service(node),
-                                        "ip", "10.0.0.1",
+                                        "ip", "127.8.0.1",
                                         "port", "80",
                                         "ephemeral", "false"));
         assertThat(reply).hasToString("200 ok");
@@ -172,7 +172,7 @@ class LoneMembersIT {
                                         Map.of("serviceName", service(writtenTo)))
                                 .text())
                 .as("%s has what was written to %s", node, writtenTo)
-                .contains("10.0.0.1");
+                .contains("127.8.0.1");
     }
 
     private static String service(ServerNode node) {

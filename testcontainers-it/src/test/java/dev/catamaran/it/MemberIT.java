@@ -47,7 +47,7 @@ class MemberIT {
             assertThat(before.instanceCount()).isGreaterThan(80);
 
             String metadata = encode("{\"text\":\"a+b 100% & 中文\"}");
-            String instance = "serviceName=orders-it&ip=10.1.2.3&port=8080&ephemeral=false";
+            String instance = "serviceName=orders-it&ip=127.1.2.3&port=8080&ephemeral=false";
             assertThat(send(member, "POST", "?" + instance + "&metadata=" + metadata))
                     .isEqualTo("ok");
             member.kill();
@@ -56,7 +56,7 @@ class MemberIT {
             awaitReady(api, member);
 
             assertThat(send(member, "GET", "/list?serviceName=orders-it"))
-                    .contains("\"ip\":\"10.1.2.3\"")
+                    .contains("\"ip\":\"127.1.2.3\"")
                     .contains("a+b 100% & 中文");
             RegistryTable after = api.records(member.address(), Stack.LEGACY);
             assertThat(after.instanceCount()).isEqualTo(before.instanceCount() + 1);

@@ -48,7 +48,7 @@ final class Registrations implements AutoCloseable {
 
     private String nextIp() {
         int number = attempts.getAndIncrement();
-        return "10.9.%d.%d".formatted(number / 250, 1 + number % 250);
+        return "127.9.%d.%d".formatted(number / 250, 1 + number % 250);
     }
 
     /** Writes through each member until it has acknowledged a removal and a registration. */

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class WipedDiskIT {
 
-    private static final String QUERY = "?serviceName=kept&ip=10.0.0.1&port=80&ephemeral=false";
+    private static final String QUERY = "?serviceName=kept&ip=127.8.0.1&port=80&ephemeral=false";
     private static final String INSTANCE = "/nacos/v1/ns/instance";
     private static final String LIST = INSTANCE + "/list?serviceName=kept";
 
@@ -93,7 +93,7 @@ class WipedDiskIT {
         if (!answer.startsWith("200 ")) {
             return false;
         }
-        assertThat(answer).contains("10.0.0.1");
+        assertThat(answer).contains("127.8.0.1");
         return true;
     }
 

@@ -65,10 +65,6 @@ public record CatamaranServer(LaunchSpec launch, List<String> options) implement
                                 "--home", seat.home().toString(), "--address", seat.address()));
         // the real servers of these clusters hold no configuration that anybody needs
         command.addAll(List.of("--set", "catamaran.config-group=give-up"));
-        if (!Addresses.host(seat.address()).startsWith("127.")) {
-            // as for real servers here: nobody knocks at the made-up addresses of a load
-            command.addAll(List.of("--set", "catamaran.health-checks=off"));
-        }
         command.addAll(options);
         return command;
     }

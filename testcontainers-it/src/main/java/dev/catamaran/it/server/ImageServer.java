@@ -67,21 +67,6 @@ public record ImageServer(String image, Map<String, String> database) implements
         return List.of();
     }
 
-    /**
-     * Keeps one server from knocking at the made-up addresses of a load; with {@code debug} the
-     * switch is neither stored nor passed on.
-     */
-    static void switchHealthChecksOff(NacosApi api) throws IOException {
-        NacosApi.Reply reply =
-                api.send(
-                        "PUT",
-                        "/v1/ns/operator/switches",
-                        Map.of("entry", "healthCheckEnabled", "value", "false", "debug", "true"));
-        if (!reply.isOk()) {
-            System.err.println("HEALTH CHECKS STAY ON at " + api.address() + ": " + reply);
-        }
-    }
-
     /** The names are those of the official image; others mean nothing to it. */
     Map<String, String> environment(Seat seat) {
         Map<String, String> all = new LinkedHashMap<>();

@@ -35,6 +35,7 @@ final class LauncherClasses {
                     "RealServer.java",
                     "RealServerSince3.java",
                     "ConsoleParts.java",
+                    "LoopbackHealthChecks.java",
                     "OpenedDatabase.java",
                     "ParentWatch.java");
 

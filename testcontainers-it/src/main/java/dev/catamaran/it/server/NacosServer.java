@@ -162,6 +162,11 @@ public record NacosServer(
         return alone;
     }
 
+    /** The same without health checks or expiry, for benchmarks of persistent writes. */
+    public NacosServer withoutHealthChecks() {
+        return jvmOption("-Dcatamaran.health.checks=false");
+    }
+
     /** The same with one more setting of {@code application.properties}. */
     public NacosServer setting(String key, String value) {
         Map<String, String> more = new LinkedHashMap<>(settings);

@@ -127,9 +127,6 @@ public final class ServerNode implements AutoCloseable {
         if (!isAlive()) {
             throw new IOException(this + " ended while it was starting\n" + tail());
         }
-        if (source().hasOfficialLayout()) {
-            ImageServer.switchHealthChecksOff(api);
-        }
     }
 
     /** Why it does not serve yet; empty when it does and its groups are led. */

@@ -82,13 +82,13 @@ class RealClientsIT {
         List<String> all = new ArrayList<>();
         int number = 1;
         for (NacosClient client : clients.keySet()) {
-            client.register("everybody", "10.0.0." + number, 80, labels);
-            all.add("10.0.0." + number++ + ":80 " + labels);
+            client.register("everybody", "127.8.0." + number, 80, labels);
+            all.add("127.8.0." + number++ + ":80 " + labels);
         }
         awaitAll(label, Set.copyOf(all));
         number = 1;
         for (NacosClient client : clients.keySet()) {
-            client.deregister("everybody", "10.0.0." + number++, 80);
+            client.deregister("everybody", "127.8.0." + number++, 80);
         }
         for (NacosClient client : clients.keySet()) {
             await(client + " to find nothing in " + label)

@@ -78,6 +78,7 @@ class JRaftFiguresIT {
     private static ServerKind real() {
         return NacosServer.of(REAL)
                 .heap(512)
+                .withoutHealthChecks()
                 .jvmOption("-XX:TieredStopAtLevel=4")
                 .jvmOption(OurCluster.HUGE_PAGES);
     }

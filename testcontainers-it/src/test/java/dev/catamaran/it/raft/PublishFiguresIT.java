@@ -81,7 +81,7 @@ class PublishFiguresIT {
 
     private static ServerKind kind(String who) throws IOException {
         return who.equals(REAL)
-                ? RealServers.nacos(REAL).keepingLegacyRaft()
+                ? RealServers.nacos(REAL).keepingLegacyRaft().withoutHealthChecks()
                 : new CatamaranServer(Distribution.here().server(), List.of())
                         .setting("catamaran.legacy.rules", who);
     }

@@ -73,7 +73,7 @@ final class RaftWriter {
             history.note(seat.address(), old, false, () -> seat.change("DELETE", service, old));
             return;
         }
-        String ip = "10.%d.%d.%d".formatted(made / 62_500, made / 250 % 250, 1 + made % 250);
+        String ip = "127.%d.%d.%d".formatted(30 + made / 62_500, made / 250 % 250, 1 + made % 250);
         made++;
         if (history.note(seat.address(), ip, true, () -> seat.change("POST", service, ip))) {
             there.add(ip);

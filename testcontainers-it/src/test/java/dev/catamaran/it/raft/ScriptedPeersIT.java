@@ -68,7 +68,7 @@ class ScriptedPeersIT {
             // long enough for an election among them, and for a few beats of whoever won it
             await().atMost(SOON).pollDelay(Duration.ofSeconds(45)).until(() -> true);
             for (int i = 0; i < SERVICES; i++) {
-                assertThat(list(ours, "s" + i)).contains("10.0.0.1");
+                assertThat(list(ours, "s" + i)).contains("127.8.0.1");
             }
         } finally {
             fronts.forEach(front -> front.stop(0));
@@ -84,7 +84,7 @@ class ScriptedPeersIT {
                             "/v1/ns/instance",
                             Map.of(
                                     "serviceName", service,
-                                    "ip", "10.0.0.1",
+                                    "ip", "127.8.0.1",
                                     "port", "80",
                                     "ephemeral", "false"))
                     .isOk();

@@ -35,7 +35,7 @@ class CarryRateIT {
     @ValueSource(strings = {"2.2.3", "2.5.0"})
     void writesAtNoLessThanHalfTheRateOfABareLoop(String version) throws Exception {
         Tool tool = new Tool(folder);
-        try (ServerCluster cluster = RealServers.nacos(version).cluster(3)) {
+        try (ServerCluster cluster = RealServers.nacos(version).withoutHealthChecks().cluster(3)) {
             cluster.start();
             cluster.awaitUp();
             LiveClusters.awaitSteady(cluster);

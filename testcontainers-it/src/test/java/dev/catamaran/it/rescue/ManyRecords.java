@@ -30,7 +30,7 @@ final class ManyRecords {
     }
 
     static String ip(int service, int instance) {
-        return "10." + (service / 250) + "." + (service % 250) + "." + (instance + 1);
+        return "127." + (service / 250) + "." + (service % 250) + "." + (instance + 1);
     }
 
     /** Writes an export file with so many services of so many instances. */

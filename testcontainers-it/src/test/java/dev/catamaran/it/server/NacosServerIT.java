@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One real server is enough to show that each verb does what it says. */
@@ -23,7 +24,7 @@ class NacosServerIT {
     private static final Map<String, String> INSTANCE =
             Map.of(
                     "serviceName", "smoke",
-                    "ip", "10.1.2.3",
+                    "ip", "127.1.2.3",
                     "port", "8080",
                     "ephemeral", "false",
                     "metadata", "{\"text\":\"a+b 100% & 中文\"}");
@@ -42,7 +43,7 @@ class NacosServerIT {
             server.pause();
             assertThatThrownBy(() -> listed(server)).isInstanceOf(IOException.class);
             server.resume();
-            await().atMost(UP).ignoreExceptions().until(() -> listed(server).contains("10.1.2.3"));
+            await().atMost(UP).ignoreExceptions().until(() -> listed(server).contains("127.1.2.3"));
 
             server.kill();
             assertThat(server.isAlive()).isFalse();
@@ -52,6 +53,44 @@ class NacosServerIT {
             assertThat(server.stop()).isTrue();
         }
         assertThat(Files.exists(home)).as("nothing is left behind").isFalse();
+    }
+
+    @Test
+    void healthChecksProbeLoopbackAddressesOnly() throws Exception {
+        assertProbesLoopbackOnly(RealServers.nacos("2.2.3"));
+    }
+
+    @Test
+    @Tag("full")
+    void soDoTheHealthChecksOf1xAndOfLaterVersions() throws Exception {
+        assertProbesLoopbackOnly(RealServers.nacos("2.0.4").as14());
+        assertProbesLoopbackOnly(RealServers.nacos("2.5.0"));
+    }
+
+    /** The name {@code localhost} stands for a foreign address: a probe of it would do no harm. */
+    private static void assertProbesLoopbackOnly(NacosServer kind) throws IOException {
+        try (ServerCluster one = kind.standalone()) {
+            one.start();
+            one.awaitUp();
+            NacosApi api = one.node(0).api();
+            Map<String, String> foreign = nobodyListensAt("localhost");
+            assertThat(api.send("POST", "/v1/ns/instance", foreign).text()).isEqualTo("ok");
+            // two in a row take longer than the checks of the first instance would
+            for (String ip : List.of("127.1.2.3", "127.1.2.4")) {
+                Map<String, String> local = nobodyListensAt(ip);
+                assertThat(api.send("POST", "/v1/ns/instance", local).text()).isEqualTo("ok");
+                await().atMost(UP)
+                        .untilAsserted(
+                                () ->
+                                        assertThat(api.get("/v1/ns/instance", local).text())
+                                                .contains("\"healthy\":false"));
+            }
+            assertThat(api.get("/v1/ns/instance", foreign).text()).contains("\"healthy\":true");
+        }
+    }
+
+    private static Map<String, String> nobodyListensAt(String ip) {
+        return Map.of("serviceName", "at-" + ip, "ip", ip, "port", "1", "ephemeral", "false");
     }
 
     private static String listed(ServerNode server) throws IOException {

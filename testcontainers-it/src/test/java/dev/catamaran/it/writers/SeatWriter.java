@@ -35,6 +35,13 @@ final class SeatWriter {
     /** From so many instances on, as many go as come: 1.x writes the whole list each time. */
     private static final int MANY = 40;
 
+    /**
+     * Nobody listens at these instances. Nacos 2.x writes a change of health as a whole record,
+     * which undoes a client's change of the same moment. So only one instance in so many is
+     * registered as healthy, for the health checks to change, and the client leaves it alone.
+     */
+    private static final int FLIPPING_EVERY = 20;
+
     private final NacosApi seat;
     private final String address;
     private final ServiceKey service;
@@ -120,13 +127,14 @@ final class SeatWriter {
 
     private InstanceKey made() {
         int number = records.size();
-        // set aside for tests (RFC 2544): health checks knock at nobody's machine
         String ip =
-                "198.%d.%d.%d"
+                "127.%d.%d.%d"
                         .formatted(18 + number / 62_500, number / 250 % 250, 1 + number % 250);
         InstanceKey record = new InstanceKey(service, ip, 80, "");
         records.add(record);
-        open.add(record);
+        if (number % FLIPPING_EVERY != FLIPPING_EVERY - 1) {
+            open.add(record);
+        }
         return record;
     }
 
@@ -142,6 +150,8 @@ final class SeatWriter {
                         "80",
                         "ephemeral",
                         "false",
+                        "healthy",
+                        Boolean.toString(!open.contains(record)),
                         "weight",
                         Long.toString(version),
                         "metadata",

@@ -63,28 +63,6 @@ public class ConsoleParts {
     }
 
     /**
-     * Keeps the server from knocking at the instances it is told of: the addresses in the loads are
-     * made up, and whoever has them must not hear of us. {@code -Dcatamaran.health.checks=true}
-     * leaves the checks on, for suites whose instances are their own.
-     *
-     * <p>They go off as soon as there are switches: a server checks what its snapshot holds long
-     * before its start has ended.
-     */
-    @Bean
-    public static BeanPostProcessor noHealthChecks() {
-        return new BeanPostProcessor() {
-            @Override
-            public Object postProcessAfterInitialization(Object bean, String name) {
-                if (bean.getClass().getName().equals("com.alibaba.nacos.naming.misc.SwitchDomain")
-                        && !Boolean.getBoolean("catamaran.health.checks")) {
-                    new DirectFieldAccessor(bean).setPropertyValue("healthCheckEnabled", false);
-                }
-                return bean;
-            }
-        };
-    }
-
-    /**
      * Keeps a 2.0 that plays a 1.4 from ever being ready for the store of 2.x. Three of them would
      * go up among themselves, and down again at each report of their version.
      */

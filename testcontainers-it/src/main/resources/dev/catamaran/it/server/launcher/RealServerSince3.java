@@ -17,7 +17,8 @@ public final class RealServerSince3 {
         begin("core");
         ConfigurableApplicationContext core =
                 new SpringApplicationBuilder(
-                                Class.forName("com.alibaba.nacos.NacosServerBasicApplication"))
+                                Class.forName("com.alibaba.nacos.NacosServerBasicApplication"),
+                                LoopbackHealthChecks.class)
                         .web(WebApplicationType.NONE)
                         .run(args);
         begin("web");
