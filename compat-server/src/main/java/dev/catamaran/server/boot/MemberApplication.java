@@ -130,6 +130,8 @@ class MemberApplication {
         // nobody listens, and the listener for the end would be tried with each of them
         properties.put("spring.mvc.publish-request-handled-events", "false");
         properties.put("spring.mvc.async.request-timeout", "15s");
+        // InstanceServlet calls the dispatcher directly, which does not initialise it
+        properties.put("spring.mvc.servlet.load-on-startup", "1");
         properties.put("spring.mvc.formcontent.filter.enabled", "false");
         properties.put("spring.web.resources.add-mappings", "false");
         properties.put("spring.jmx.enabled", "false");

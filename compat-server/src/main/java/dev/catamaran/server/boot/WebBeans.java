@@ -10,12 +10,18 @@ import dev.catamaran.server.web.BodyLimitFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
 import dev.catamaran.server.web.TrafficFilter;
 import dev.catamaran.server.web.cluster.StackTables;
+import dev.catamaran.server.web.naming.InstanceController;
+import dev.catamaran.server.web.naming.InstanceServlet;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 
 /** The door for HTTP: who may enter, and with how much. */
 @Configuration(proxyBeanMethods = false)
@@ -71,6 +77,16 @@ class WebBeans {
         bean.addUrlPatterns("/nacos/v1/ns/*");
         bean.setAsyncSupported(true);
         return bean;
+    }
+
+    @Bean
+    ServletRegistrationBean<InstanceServlet> instanceServlet(
+            InstanceController controller,
+            DispatcherServlet dispatcher,
+            @Qualifier("handlerExceptionResolver") HandlerExceptionResolver errors) {
+        return new ServletRegistrationBean<>(
+                new InstanceServlet(controller, dispatcher, errors),
+                InstanceServlet.PATHS.toArray(String[]::new));
     }
 
     @Bean

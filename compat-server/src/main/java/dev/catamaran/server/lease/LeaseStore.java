@@ -1,5 +1,7 @@
 package dev.catamaran.server.lease;
 
+import java.util.Collections;
+
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.records.InstanceKey;
@@ -62,7 +64,9 @@ final class LeaseStore {
         /** What consumers see; null after a change. */
         @Nullable List<InstanceRecord> view;
 
-        /** When it last had a live lease. */
+        private SortedMap<String, String> lastMetadata = Collections.emptySortedMap();
+
+/** When it last had a live lease. */
         long liveAt = Lease.NEVER;
 
         private Service(ServiceKey key) {
@@ -125,8 +129,7 @@ final class LeaseStore {
                         declared.enabled(),
                         declared.healthy(),
                         true,
-                        declared.metadata(),
-                        declared.instanceId(),
+                        shared(declared), declared.instanceId(),
                         LegacyExtras.NONE);
         Lease lease = slot.lease(client);
         if (lease == null) {
@@ -143,7 +146,16 @@ final class LeaseStore {
         return lease;
     }
 
-    void setHealthy(Lease lease, boolean healthy) {
+    /** The instances of a service mostly have equal metadata, which is then kept once. */
+private SortedMap<String, String> shared(InstanceRecord declared) {
+    Service service = requireNonNull(services.get(declared.service()));
+    if (!service.lastMetadata.equals(declared.metadata())) {
+        service.lastMetadata = declared.metadata();
+    }
+    return service.lastMetadata;
+}
+
+void setHealthy(Lease lease, boolean healthy) {
         if (lease.instance.healthy() != healthy) {
             lease.instance = lease.instance.withHealthy(healthy);
             changed(lease);
@@ -158,13 +170,13 @@ final class LeaseStore {
         lease.state = state;
         if (!wasLive && lease.isLive()) {
             liveLeases++;
-            clients.computeIfAbsent(lease.client, client -> new LinkedHashSet<>(2)).add(lease);
+            clients.merge(lease.client, Set.of(lease), LeaseStore::union);
             requireNonNull(services.get(lease.slot.key.service())).liveAt = now;
         } else if (wasLive && !lease.isLive()) {
             liveLeases--;
             clients.computeIfPresent(
                     lease.client,
-                    (client, held) -> held.remove(lease) && held.isEmpty() ? null : held);
+                    (client, held) -> without(held, lease));
             removals.add(
                     new LeaseChanges.Removal(lease.slot.key, lease.client, lease.member, state));
             lease.voucher = null;
@@ -174,7 +186,22 @@ final class LeaseStore {
         }
     }
 
-    /** Ends a lease now. It stays as a tombstone until {@link LeaseTimers} forgets it. */
+    /** Most holders have one lease, and an immutable set of one is a sixth of a hash set's size. */
+private static Set<Lease> union(Set<Lease> held, Set<Lease> added) {
+    Set<Lease> all = held.size() == 1 ? new LinkedHashSet<>(held) : held;
+    all.addAll(added);
+    return all;
+}
+
+private static @Nullable Set<Lease> without(Set<Lease> held, Lease lease) {
+    if (held.size() == 1) {
+        return null;
+    }
+    held.remove(lease);
+    return held;
+}
+
+/** Ends a lease now. It stays as a tombstone until {@link LeaseTimers} forgets it. */
     void end(Lease lease, LeaseState cause) {
         setState(lease, cause);
         lease.expiresAt = now;

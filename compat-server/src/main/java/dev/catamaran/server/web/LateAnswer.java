@@ -30,11 +30,7 @@ public final class LateAnswer {
             HttpServletResponse response,
             CompletableFuture<ResponseEntity<String>> answer) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
-            try {
-                write(response, answer.join());
-            } catch (IOException e) {
-                LOG.debug("client-gone because=\"{}\"", e.getMessage());
-            }
+            sendNow(response, answer.join());
             return;
         }
         AsyncContext call = request.startAsync();
@@ -44,6 +40,17 @@ public final class LateAnswer {
         answer.whenComplete(
                 (entity, failure) ->
                         end(call, response, entity == null ? failed(api, failure) : entity));
+    }
+
+    /** Sends an answer from the thread of the call. */
+    public static void sendNow(HttpServletResponse response, ResponseEntity<String> answer) {
+        byte[] body = head(response, answer);
+        response.setContentLength(body.length);
+        try {
+            response.getOutputStream().write(body);
+        } catch (IOException e) {
+            LOG.debug("client-gone because=\"{}\"", e.getMessage());
+        }
     }
 
     private static void end(
@@ -78,14 +85,19 @@ public final class LateAnswer {
         }
     }
 
-    private static void write(HttpServletResponse response, ResponseEntity<String> answer)
-            throws IOException {
+    /** Sets status and headers, and returns the body. */
+    private static byte[] head(HttpServletResponse response, ResponseEntity<String> answer) {
         response.setStatus(answer.getStatusCode().value());
         answer.getHeaders()
                 .forEach(
                         (name, values) -> values.forEach(value -> response.addHeader(name, value)));
         String body = answer.getBody();
-        byte[] bytes = (body == null ? "" : body).getBytes(StandardCharsets.UTF_8);
+        return (body == null ? "" : body).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static void write(HttpServletResponse response, ResponseEntity<String> answer)
+            throws IOException {
+        byte[] bytes = head(response, answer);
         // Left in the buffer, for the container to send. Told the length it would send from this
         // thread, and a client that reads no answers would hold up the raft.
         response.setBufferSize(bytes.length + 1);
