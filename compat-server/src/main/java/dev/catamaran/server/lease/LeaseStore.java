@@ -1,7 +1,5 @@
 package dev.catamaran.server.lease;
 
-import java.util.Collections;
-
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.records.InstanceKey;
@@ -9,6 +7,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,7 +65,7 @@ final class LeaseStore {
 
         private SortedMap<String, String> lastMetadata = Collections.emptySortedMap();
 
-/** When it last had a live lease. */
+        /** When it last had a live lease. */
         long liveAt = Lease.NEVER;
 
         private Service(ServiceKey key) {
@@ -129,7 +128,8 @@ final class LeaseStore {
                         declared.enabled(),
                         declared.healthy(),
                         true,
-                        shared(declared), declared.instanceId(),
+                        shared(declared),
+                        declared.instanceId(),
                         LegacyExtras.NONE);
         Lease lease = slot.lease(client);
         if (lease == null) {
@@ -147,15 +147,15 @@ final class LeaseStore {
     }
 
     /** The instances of a service mostly have equal metadata, which is then kept once. */
-private SortedMap<String, String> shared(InstanceRecord declared) {
-    Service service = requireNonNull(services.get(declared.service()));
-    if (!service.lastMetadata.equals(declared.metadata())) {
-        service.lastMetadata = declared.metadata();
+    private SortedMap<String, String> shared(InstanceRecord declared) {
+        Service service = requireNonNull(services.get(declared.service()));
+        if (!service.lastMetadata.equals(declared.metadata())) {
+            service.lastMetadata = declared.metadata();
+        }
+        return service.lastMetadata;
     }
-    return service.lastMetadata;
-}
 
-void setHealthy(Lease lease, boolean healthy) {
+    void setHealthy(Lease lease, boolean healthy) {
         if (lease.instance.healthy() != healthy) {
             lease.instance = lease.instance.withHealthy(healthy);
             changed(lease);
@@ -174,9 +174,7 @@ void setHealthy(Lease lease, boolean healthy) {
             requireNonNull(services.get(lease.slot.key.service())).liveAt = now;
         } else if (wasLive && !lease.isLive()) {
             liveLeases--;
-            clients.computeIfPresent(
-                    lease.client,
-                    (client, held) -> without(held, lease));
+            clients.computeIfPresent(lease.client, (client, held) -> without(held, lease));
             removals.add(
                     new LeaseChanges.Removal(lease.slot.key, lease.client, lease.member, state));
             lease.voucher = null;
@@ -187,21 +185,21 @@ void setHealthy(Lease lease, boolean healthy) {
     }
 
     /** Most holders have one lease, and an immutable set of one is a sixth of a hash set's size. */
-private static Set<Lease> union(Set<Lease> held, Set<Lease> added) {
-    Set<Lease> all = held.size() == 1 ? new LinkedHashSet<>(held) : held;
-    all.addAll(added);
-    return all;
-}
-
-private static @Nullable Set<Lease> without(Set<Lease> held, Lease lease) {
-    if (held.size() == 1) {
-        return null;
+    private static Set<Lease> union(Set<Lease> held, Set<Lease> added) {
+        Set<Lease> all = held.size() == 1 ? new LinkedHashSet<>(held) : held;
+        all.addAll(added);
+        return all;
     }
-    held.remove(lease);
-    return held;
-}
 
-/** Ends a lease now. It stays as a tombstone until {@link LeaseTimers} forgets it. */
+    private static @Nullable Set<Lease> without(Set<Lease> held, Lease lease) {
+        if (held.size() == 1) {
+            return null;
+        }
+        held.remove(lease);
+        return held;
+    }
+
+    /** Ends a lease now. It stays as a tombstone until {@link LeaseTimers} forgets it. */
     void end(Lease lease, LeaseState cause) {
         setState(lease, cause);
         lease.expiresAt = now;
