@@ -350,6 +350,15 @@ final class LeaseExchange {
         if (lease.slot.leases.size() > 1) {
             store.changed(lease);
         }
+        Lease echo = lease.member.isEmpty() ? null : lease.slot.beating();
+        if (echo != null
+                && echo.isLive()
+                && echo.stamp.equals(Stamp.NONE)
+                && echo.provedAt < store.now - LeaseTimers.LONGEST_PAUSE_MS
+                && lease.isLive()) {
+            // Nacos 1.x listed the proxied instance before this member heard of the connection
+            store.end(echo, LeaseState.DROPPED);
+        }
         if (loading) {
             if (lease.isLive() && lease.imported) {
                 OwnerReports.awaitOwner(lease, store.now);

@@ -16,6 +16,9 @@ public record LeaseTimeouts(long unhealthyMs, long expiryMs) {
 
     static final LeaseTimeouts DEFAULT = new LeaseTimeouts(15_000, 30_000);
 
+    /** Heartbeats reach the other members up to a second late; Nacos looks only every five. */
+    private static final long MIN_MS = 2_000;
+
     /** Twelve digits are thirty years, so deadlines cannot overflow. */
     private static final Pattern MILLIS = Pattern.compile("\\d{1,12}");
 
@@ -23,8 +26,8 @@ public record LeaseTimeouts(long unhealthyMs, long expiryMs) {
     public static LeaseTimeouts of(Map<String, String> metadata) {
         LeaseTimeouts asked =
                 new LeaseTimeouts(
-                        millis(metadata, UNHEALTHY_KEY, DEFAULT.unhealthyMs),
-                        millis(metadata, EXPIRY_KEY, DEFAULT.expiryMs));
+                        Math.max(MIN_MS, millis(metadata, UNHEALTHY_KEY, DEFAULT.unhealthyMs)),
+                        Math.max(MIN_MS, millis(metadata, EXPIRY_KEY, DEFAULT.expiryMs)));
         return asked.equals(DEFAULT) ? DEFAULT : asked;
     }
 

@@ -160,7 +160,9 @@ public final class OwnerReports {
         boolean same =
                 lease != null && live && LeaseOverride.sameSettings(lease.effective(), instance);
         LeaseSlot slot = store.slot(instance.key());
-        if (!same && ClientIds.isBeating(client) && isGuarded(slot)) {
+        // a server that missed a removal reports the instance once more, when it turns unhealthy
+        boolean outdated = lease != null && !live && unsettled && !instance.healthy();
+        if (outdated || (!same && ClientIds.isBeating(client) && isGuarded(slot))) {
             return false;
         }
         if (lease == null || !same) {

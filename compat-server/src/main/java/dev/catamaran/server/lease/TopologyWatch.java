@@ -47,7 +47,7 @@ public final class TopologyWatch implements Supplier<Topology> {
 
     void refresh() {
         Topology next = source.get();
-        if (!shares(next).equals(shares(current))) {
+        if (!shares(next).equals(shares(current)) || isNacosStarting(next)) {
             changedAt = nowMs.getAsLong();
         }
         current = next;
@@ -66,8 +66,16 @@ public final class TopologyWatch implements Supplier<Topology> {
                 .toList();
     }
 
+    /**
+     * A starting Nacos 2.x server speaks Distro before its HTTP port opens. It takes a share for
+     * its own, hears no heartbeats, and reports live instances as expired.
+     */
+    private boolean isNacosStarting(Topology now) {
+        return serverConnections.size() > now.present(Topology.Dialect.GRPC).size();
+    }
+
     public boolean isUnsettled() {
-        return nowMs.getAsLong() - changedAt < UNSETTLED_MS;
+        return nowMs.getAsLong() - changedAt < UNSETTLED_MS || isNacosStarting(current);
     }
 
     /** The Nacos servers that fell silent so recently that they may still be serving clients. */

@@ -200,6 +200,33 @@ class LeaseTableTest {
     }
 
     @Test
+    void anEchoThatComesBeforeTheNewsOfItsConnectionIsNoLeaseEither() {
+        LeaseTable holder = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        holder.exchange().setPeers(List.of("a"));
+        holder.connected("c");
+        holder.publish("c", ORDERS, List.of(plain(80)));
+        table.reports().service(NACOS, ORDERS, List.of(plain(80)), true);
+
+        table.exchange().receive(holder.exchange().nextBatch("a", true, false), true);
+
+        assertThat(table.clients()).containsExactly("c");
+    }
+
+    @Test
+    void aTimeoutOfMillisecondsDoesNotExpireAnInstanceBetweenTwoBatches() {
+        table.register(
+                instance(
+                        KEY,
+                        1,
+                        true,
+                        Map.of(LeaseTimeouts.UNHEALTHY_KEY, "6", LeaseTimeouts.EXPIRY_KEY, "9")));
+
+        pass(1_500);
+
+        assertThat(state()).isEqualTo("healthy");
+    }
+
+    @Test
     void refusesPastEachLimitAndChangesNothing() {
         table.connected("c");
         table.publish("c", ORDERS, List.of(plain(1)));

@@ -75,7 +75,7 @@ public final class GrpcDistroImporter implements LeaseNode.Adapter {
                 case VERIFY ->
                         verify(connection, request.content(DistroMessage.Verification.class))
                                 ? respond(null)
-                                : Replies.error(Replies.FAILED, "the client is unknown or differs");
+                                : verificationFailed();
                 case SNAPSHOT, QUERY ->
                         leases.isLoaded()
                                 ? respond(
@@ -97,6 +97,14 @@ public final class GrpcDistroImporter implements LeaseNode.Adapter {
             response.set("distroData", DistroMessage.JSON.valueToTree(message.distroData()));
         }
         return Replies.say("DistroDataResponse", response);
+    }
+
+    /** Only this form makes the server send the client; it ignores an {@code ErrorResponse}. */
+    private static Payload verificationFailed() {
+        ObjectNode response = DistroMessage.JSON.createObjectNode();
+        response.put("resultCode", Replies.FAILED).put("errorCode", Replies.FAILED);
+        return Replies.say(
+                "DistroDataResponse", response.put("message", "the client is unknown or differs"));
     }
 
     /** A server's connection has ended, so it no longer vouches for its clients. */

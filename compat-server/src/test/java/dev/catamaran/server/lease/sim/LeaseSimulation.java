@@ -123,7 +123,7 @@ final class LeaseSimulation {
         for (String seat : seats.subList(0, 2)) {
             stop((SimLeaseMember) world.servers.get(seat));
             world.run(world.between(2_000, 20_000));
-            disturb("start Nacos 2.x at " + seat, 30_000);
+            disturb("start Nacos 2.x at " + seat, 75_000);
             world.servers.put(seat, new Nacos2Model(world, seat));
             settle();
         }

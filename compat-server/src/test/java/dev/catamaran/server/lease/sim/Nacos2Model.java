@@ -26,6 +26,7 @@ final class Nacos2Model extends NacosModel {
 
     Nacos2Model(SimWorld world, String address) {
         super(world, address, Dialect.GRPC);
+        startingUntil = world.now + world.between(1, 45_000);
         every(5_000, this::verifyAll);
         // the first attempt often comes before the connections are up; the next is 30 s later
         later(world.random.nextBoolean() ? 1_000 : 30_000, this::loadSnapshot);
@@ -88,8 +89,12 @@ final class Nacos2Model extends NacosModel {
         later(1_000, () -> others().forEach(other -> sync(other, unit)));
     }
 
-    /** Repeated until the server takes it or is gone. */
+    /** Repeated until the server is up and takes it. */
     private void sync(String other, String unit) {
+        if (!known.get(other).present()) {
+            later(3_000, () -> sync(other, unit));
+            return;
+        }
         boolean exists = units.containsKey(unit);
         request(
                         other,
@@ -98,7 +103,7 @@ final class Nacos2Model extends NacosModel {
                         exists ? content(unit) : JSON.createObjectNode())
                 .whenComplete(
                         (response, failure) -> {
-                            if (failure != null && known.get(other).present()) {
+                            if (failure != null) {
                                 later(3_000, () -> sync(other, unit));
                             }
                         });
@@ -120,7 +125,11 @@ final class Nacos2Model extends NacosModel {
                 request(other, "VERIFY", unit, verification)
                         .thenAccept(
                                 response -> {
-                                    if (!Replies.isOk(response) && units.containsKey(unit)) {
+                                    // an ErrorResponse counts as no answer
+                                    boolean differs =
+                                            response.type().equals("DistroDataResponse")
+                                                    && !Replies.isOk(response);
+                                    if (differs && units.containsKey(unit)) {
                                         sync(other, unit);
                                     }
                                 });
@@ -177,7 +186,7 @@ final class Nacos2Model extends NacosModel {
             case "VERIFY" -> {
                 if (!units.containsKey(unit)
                         || revisions.getOrDefault(unit, 0) != content.path("revision").asInt()) {
-                    return Replies.error(Replies.FAILED, "verify failed");
+                    return Replies.say("DistroDataResponse", response.put("resultCode", 500));
                 }
                 renewedAt.put(unit, world.now);
                 stored(unit).values().forEach(one -> one.lastBeat = world.now);
@@ -226,7 +235,7 @@ final class Nacos2Model extends NacosModel {
 
     @Override
     boolean takesConnections() {
-        return true;
+        return world.now >= startingUntil;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.lease.Topology.Dialect;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,9 @@ abstract class NacosModel extends SimServer {
 
     @Override
     CompletableFuture<MemberResponse> http(Request request) {
+        if (world.now < startingUntil) {
+            return CompletableFuture.failedFuture(new ConnectException());
+        }
         InstanceRecord instance = request.instance();
         String owner = owner(instance.key());
         if (!owner.equals(address)) {

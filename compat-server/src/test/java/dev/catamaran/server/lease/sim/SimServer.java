@@ -31,6 +31,9 @@ abstract class SimServer {
     boolean alive = true;
     long stalledUntil;
 
+    /** Until then its HTTP port is closed, although it speaks Distro over gRPC. */
+    long startingUntil;
+
     /** What this server knows of each seat. */
     final Map<String, Topology.Server> known = new TreeMap<>();
 
@@ -153,7 +156,10 @@ abstract class SimServer {
     private void probe() {
         for (String seat : SimWorld.SEATS) {
             SimServer other = world.servers.get(seat);
-            boolean running = other != null && other.alive;
+            boolean running =
+                    other != null
+                            && other.alive
+                            && (seat.equals(address) || world.now >= other.startingUntil);
             boolean silent =
                     other != null && running && (other.isStalled() || world.isCut(address, seat));
             Dialect said = other == null ? Dialect.UNKNOWN : other.dialect;
