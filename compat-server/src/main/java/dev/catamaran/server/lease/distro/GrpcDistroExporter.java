@@ -80,14 +80,29 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     }
 
     private void changed(LeaseChanges changes) {
-        if (!changes.removals().isEmpty()
-                && topology.get().servers().stream()
+        Topology now = topology.get();
+        boolean someAway =
+                now.servers().stream()
                         .anyMatch(
-                                server ->
-                                        !server.present() || server.dialect() == Dialect.UNKNOWN)) {
-            changes.removals().forEach(removal -> missed.put(removal, leases.nowMs()));
+                                server -> !server.present() || server.dialect() == Dialect.UNKNOWN);
+        if (targets.isEmpty() && !someAway) {
+            return;
         }
-        targets.values().forEach(target -> target.changed(changes.clients(), changes.removals()));
+        List<LeaseChanges.Removal> removals =
+                changes.removals().stream().filter(this::mustWithdraw).toList();
+        if (someAway) {
+            removals.forEach(removal -> missed.put(removal, leases.nowMs()));
+        }
+        targets.values().forEach(target -> target.changed(changes.clients(), removals));
+    }
+
+    /** A member that died cannot withdraw its connections, so all others do. */
+    private boolean mustWithdraw(LeaseChanges.Removal removal) {
+        if (ClientIds.isBeating(removal.client())) {
+            return ownsAddress(removal.client());
+        }
+        return removal.member().equals(topology.get().self())
+                || (!removal.member().isEmpty() && !isPresent(removal.member()));
     }
 
     @Override
@@ -109,9 +124,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 if (target == null) {
                     target = new Target(server, now, clients);
                     targets.put(server, target);
-                    target.changed(
-                            missed.keySet().stream().map(LeaseChanges.Removal::client).toList(),
-                            missed.keySet());
+                    target.missed(List.copyOf(missed.keySet()));
                 }
                 target.verify(clients);
             }
@@ -163,17 +176,15 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 Collection<String> clients, Collection<LeaseChanges.Removal> removals) {
             changed.addAll(clients);
             for (LeaseChanges.Removal removal : removals) {
-                // a member that died cannot withdraw its connections, so all others do
-                boolean abandoned = !removal.member().isEmpty() && !isPresent(removal.member());
-                boolean own =
-                        ClientIds.isBeating(removal.client())
-                                ? ownsAddress(removal.client())
-                                : removal.member().equals(topology.get().self());
-                if (abandoned || own) {
-                    copies.putIfAbsent(
-                            removal.client(), new Copy(List.of(0L), List.of(removal.key())));
-                }
+                copies.putIfAbsent(removal.client(), new Copy(List.of(0L), List.of(removal.key())));
             }
+        }
+
+        /** These are withdrawn even if their addresses have another owner now. */
+        synchronized void missed(List<LeaseChanges.Removal> removals) {
+            List<String> clients = removals.stream().map(LeaseChanges.Removal::client).toList();
+            handover.addAll(clients);
+            changed(clients, removals);
         }
 
         synchronized void verify(List<String> clients) {
@@ -217,7 +228,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
             List<LeaseTable.Held> held = leases.call(table -> table.heldBy(client));
             boolean beats = ClientIds.isBeating(client);
             if (beats
-                    ? !ownsAddress(client) && !(handover.contains(client) && !held.isEmpty())
+                    ? !ownsAddress(client) && !handover.contains(client)
                     : held.stream().anyMatch(lease -> !lease.member().equals(self))) {
                 copies.remove(client);
                 return;
@@ -274,6 +285,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 paused = true;
             } else if (sent.revisions().isEmpty()) {
                 copies.remove(client);
+                handover.remove(client);
             } else {
                 copies.put(client, sent);
                 handover.remove(client);
