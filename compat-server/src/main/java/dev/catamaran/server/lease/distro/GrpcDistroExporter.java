@@ -124,7 +124,8 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 if (target == null) {
                     target = new Target(server, now, clients);
                     targets.put(server, target);
-                    target.missed(List.copyOf(missed.keySet()));
+                    // while it started, it may have given its outdated copy to the others as well
+                    targets.values().forEach(each -> each.missed(List.copyOf(missed.keySet())));
                 }
                 target.verify(clients);
             }
