@@ -5,11 +5,13 @@ import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
+import dev.catamaran.server.stack.legacy.RulesKeeper;
 import dev.catamaran.server.transition.HomeCluster;
 import dev.catamaran.server.web.BodyLimitFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
 import dev.catamaran.server.web.TrafficFilter;
 import dev.catamaran.server.web.cluster.StackTables;
+import dev.catamaran.server.web.internal.UndecidedRulesFilter;
 import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.InstanceServlet;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -87,6 +89,15 @@ class WebBeans {
         return new ServletRegistrationBean<>(
                 new InstanceServlet(controller, dispatcher, errors),
                 InstanceServlet.PATHS.toArray(String[]::new));
+    }
+
+    @Bean
+    FilterRegistrationBean<UndecidedRulesFilter> undecidedRulesFilter(RulesKeeper rules) {
+        FilterRegistrationBean<UndecidedRulesFilter> bean =
+                new FilterRegistrationBean<>(new UndecidedRulesFilter(rules::isUndecided));
+        bean.addUrlPatterns("/nacos/v1/ns/raft/*");
+        bean.setAsyncSupported(true);
+        return bean;
     }
 
     @Bean

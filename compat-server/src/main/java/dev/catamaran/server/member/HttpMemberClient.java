@@ -46,7 +46,7 @@ import org.apache.hc.core5.util.Timeout;
 public final class HttpMemberClient implements MemberClient, AutoCloseable {
 
     /** Real servers let requests with this prefix pass while they start (legacy-raft 1.3). */
-    static final String USER_AGENT = "Nacos-Server:catamaran";
+    public static final String USER_AGENT = "Nacos-Server:catamaran";
 
     /** A member that is up accepts within this on any network a cluster can live on. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);

@@ -23,6 +23,7 @@ public final class RulesKeeper {
     private final SharedMark mark;
     private final Supplier<Optional<String>> newcomer;
     private Optional<Way> last = Optional.empty();
+    private volatile boolean undecided = true;
 
     /** What the stack was told last. */
     private record Way(RulesChoice choice, LegacySettings settings, Optional<String> heldBack) {}
@@ -78,17 +79,33 @@ public final class RulesKeeper {
         if (left) {
             stack.besideReal().look();
         }
+        boolean waits =
+                choice.rules() == Rules.OWN
+                        && choice.heldBack().isPresent()
+                        && !stack.bound()
+                        && known.containsValue(LegacyNeighbour.UNKNOWN);
         if (last.equals(Optional.of(next))) {
+            undecided = waits;
             return;
         }
         last = Optional.of(next);
         stack.playBy(next.settings(), next.heldBack());
+        undecided = waits;
         LOG.info(
                 "legacy-rules={} members={} campaigns={} because=\"{}\"",
                 choice.rules(),
                 next.settings().members(),
                 next.heldBack().isEmpty(),
                 next.heldBack().orElse("it fits those who take part"));
+    }
+
+    /**
+     * Whether the stack runs by Catamaran's own rules only because the other servers are not known
+     * yet. It must take no records then: they would bind its home to those rules for good, although
+     * Nacos 1.x servers may share the raft.
+     */
+    public boolean isUndecided() {
+        return undecided;
     }
 
     private RulesChoice.Written written() {

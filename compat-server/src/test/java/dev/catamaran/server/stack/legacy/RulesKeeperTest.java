@@ -91,8 +91,10 @@ class RulesKeeperTest {
         assertThat(stacks.values())
                 .allMatch(stack -> stack.state().orElseThrow().peer().term() == 0)
                 .allMatch(stack -> stack.status().detail().contains("does not campaign"));
+        assertThat(keepers.values()).allMatch(RulesKeeper::isUndecided);
 
         sees(LegacyNeighbour.REAL);
+        assertThat(keepers.values()).noneMatch(RulesKeeper::isUndecided);
         awaitLeader();
         assertThat(stacks.values()).allMatch(stack -> stack.rules() == Rules.SHARED);
 
