@@ -51,6 +51,8 @@ class HandoverIT {
 
     private static final String CHECK_TIMES = "5";
 
+    private static final String CACHE_MILLIS = "4000";
+
     /** Beside the metadata. Health is not among them: real servers find it out anew. */
     private static final List<String> FIELDS =
             List.of("ip", "port", "clusterName", "instanceId", "weight", "enabled", "ephemeral");
@@ -145,6 +147,7 @@ class HandoverIT {
             node.awaitUp(UP);
         }
         // what a person has set in 1.x holds on the real servers of 2.x as well
+        change(cluster.node(1).api(), "defaultCacheMillis", CACHE_MILLIS);
         change(cluster.node(2).api(), "healthCheckTimes", CHECK_TIMES);
         List<String> addresses = cluster.nodes().stream().map(ServerNode::address).toList();
         try (MemberApi api = new MemberApi()) {
@@ -175,7 +178,7 @@ class HandoverIT {
                         () ->
                                 assertThat(Files.readString(stored))
                                         .contains("\"checkTimes\":" + CHECK_TIMES)
-                                        .contains("\"healthCheckEnabled\":true"));
+                                        .contains("\"defaultCacheMillis\":" + CACHE_MILLIS));
     }
 
     /** Registers persistent instances of one service; returns how they are listed. */
