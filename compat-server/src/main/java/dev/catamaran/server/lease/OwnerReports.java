@@ -109,6 +109,13 @@ public final class OwnerReports {
         return applied;
     }
 
+    /** Whether the client has deregistered one of these instances, and not registered it since. */
+    public boolean anyDeregistered(String client, Collection<InstanceRecord> instances) {
+        return instances.stream()
+                .map(instance -> store.find(instance.key(), client))
+                .anyMatch(lease -> lease != null && lease.state == LeaseState.DEREGISTERED);
+    }
+
     /** A Nacos 2.x server says that a client is unchanged. */
     public void verified(String voucher, String client) {
         for (Lease lease : store.heldBy(client)) {

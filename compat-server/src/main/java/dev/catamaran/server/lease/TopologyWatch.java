@@ -70,6 +70,10 @@ public final class TopologyWatch implements Supplier<Topology> {
      * A starting Nacos 2.x server speaks Distro before its HTTP port opens. It takes a share for
      * its own, hears no heartbeats, and reports live instances as expired.
      */
+    public boolean isNacosStarting() {
+        return isNacosStarting(current);
+    }
+
     private boolean isNacosStarting(Topology now) {
         return serverConnections.size() > now.present(Topology.Dialect.GRPC).size();
     }

@@ -9,6 +9,7 @@ import dev.catamaran.server.lease.ClientIds;
 import dev.catamaran.server.lease.LeaseNode;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.LeaseTable;
+import dev.catamaran.server.lease.OwnerReports;
 import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.Topology.Dialect;
 import dev.catamaran.server.lease.TopologyWatch;
@@ -116,10 +117,14 @@ public final class GrpcDistroImporter implements LeaseNode.Adapter {
         String client = data.id();
         List<InstanceRecord> instances = data.instances();
         boolean unsettled = isUnsettled(client);
+        // A starting server takes no registrations: it repeats the snapshot that it loaded.
+        boolean fromSnapshot = topology.isNacosStarting() && isOwnedByMember(client);
         long now = leases.nowMs();
         leases.run(
                 table -> {
-                    if (table.reports().client(connection, client, instances, unsettled)) {
+                    OwnerReports reports = table.reports();
+                    boolean outdated = fromSnapshot && reports.anyDeregistered(client, instances);
+                    if (!outdated && reports.client(connection, client, instances, unsettled)) {
                         imported.put(
                                 client,
                                 new Imported(
@@ -138,9 +143,12 @@ public final class GrpcDistroImporter implements LeaseNode.Adapter {
     }
 
     private boolean isUnsettled(String client) {
-        return topology.isUnsettled()
-                || (ClientIds.isBeating(client)
-                        && !topology.get().owner(ClientIds.address(client)).isNacos());
+        return topology.isUnsettled() || isOwnedByMember(client);
+    }
+
+    private boolean isOwnedByMember(String client) {
+        return ClientIds.isBeating(client)
+                && !topology.get().owner(ClientIds.address(client)).isNacos();
     }
 
     private boolean verify(String connection, DistroMessage.Verification verification) {
