@@ -29,7 +29,11 @@ public final class LateAnswer {
             HttpServletRequest request,
             HttpServletResponse response,
             CompletableFuture<ResponseEntity<String>> answer) {
-        if (answer.isDone() && !answer.isCompletedExceptionally()) {
+                // After a synchronous answer Tomcat waits for the rest of the body, which a refusal may
+        // have left unread.
+        if (answer.isDone()
+                && !answer.isCompletedExceptionally()
+                && answer.join().getStatusCode().is2xxSuccessful()) {
             sendNow(response, answer.join());
             return;
         }
