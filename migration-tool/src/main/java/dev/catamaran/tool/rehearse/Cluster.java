@@ -14,7 +14,8 @@ import java.util.Optional;
 final class Cluster {
 
     /** A member aims at 10 s; a machine under load gets more before the step fails. */
-    private static final long READY_LIMIT_MS = 45_000;
+    /** A member starts beside two others and the applications, which may share two busy cores. */
+    private static final long READY_LIMIT_MS = 120_000;
 
     private final Fleet fleet;
     private final MemberApi api;
