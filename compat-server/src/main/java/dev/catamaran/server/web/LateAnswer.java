@@ -29,7 +29,7 @@ public final class LateAnswer {
             HttpServletRequest request,
             HttpServletResponse response,
             CompletableFuture<ResponseEntity<String>> answer) {
-                // After a synchronous answer Tomcat waits for the rest of the body, which a refusal may
+        // After a synchronous answer Tomcat waits for the rest of the body, which a refusal may
         // have left unread.
         if (answer.isDone()
                 && !answer.isCompletedExceptionally()
