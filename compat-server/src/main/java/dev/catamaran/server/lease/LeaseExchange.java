@@ -321,6 +321,12 @@ final class LeaseExchange {
             // the news that a connection has closed brings nothing back
             known.stamp = entry.stamp().isAfter(known.stamp) ? entry.stamp() : known.stamp;
             store.setState(known, LeaseState.CLOSED);
+        } else if (entry.stamp().isAfter(known.stamp)
+                && entry.state() == LeaseState.CLOSING
+                && known.slot.isRemovedAfter(known)) {
+            // the client's next connection has removed the instance, so no grace period is due
+            known.stamp = entry.stamp();
+            store.end(known, LeaseState.CLOSED);
         } else if (entry.stamp().isAfter(known.stamp)) {
             long knownProof = known.provedAt;
             Lease lease = replace(entry, loading);

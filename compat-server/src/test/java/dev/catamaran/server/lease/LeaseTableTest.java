@@ -212,6 +212,29 @@ class LeaseTableTest {
         assertThat(table.clients()).containsExactly("c");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRemovalEndsTheGracePeriodOfTheOldConnectionInEitherOrder(boolean removalFirst) {
+        LeaseTable before = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        before.exchange().setPeers(List.of("a"));
+        before.connected("old");
+        before.publish("old", ORDERS, List.of(plain(80)));
+        table.exchange().receive(before.exchange().nextBatch("a", true, false), true);
+        before.advance(0, 1_000);
+        before.disconnected("old", 15_000);
+        LeaseBatch closing = before.exchange().nextBatch("a", true, false);
+        LeaseTable after = new LeaseTable("c", LeaseLimits.forHeap(1 << 30));
+        after.exchange().setPeers(List.of("a"));
+        after.advance(0, 2_000);
+        after.withdraw("new", KEY);
+        LeaseBatch removal = after.exchange().nextBatch("a", true, false);
+
+        table.exchange().receive(removalFirst ? removal : closing, true);
+        table.exchange().receive(removalFirst ? closing : removal, true);
+
+        assertThat(state()).isEqualTo("gone");
+    }
+
     @Test
     void aTimeoutOfMillisecondsDoesNotExpireAnInstanceBetweenTwoBatches() {
         table.register(
