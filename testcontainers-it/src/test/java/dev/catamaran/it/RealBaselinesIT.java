@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The stories of {@link BaselinesIT} and of the rebuild, on real servers alone: what is lost there
- * is their own loss (research: baselines 3a, 3b, 3d). Two of the losses are races: a run that does
- * not meet its race has shown nothing, and is reported as not run.
+ * is their own loss. Two of the losses are races: a run that does not meet its race has shown
+ * nothing, and is reported as not run.
  */
 @InSuite(Suite.BASELINES)
 @Tag("full")

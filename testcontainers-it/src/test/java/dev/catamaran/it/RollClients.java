@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The clients of baseline 3b. A 1.4 server writes the whole list of each service that it takes for
- * its own, and just after one has gone the other two disagree whose that is. The one client that
- * was measured met the race five times in five minutes; these write at all members at once.
+ * The clients of a rolling upgrade. A 1.4 server writes the whole list of each service that it
+ * takes for its own, and just after one has gone the other two disagree whose that is. The one
+ * client that was measured met the race five times in five minutes; these write at all members at
+ * once.
  */
 final class RollClients implements AutoCloseable {
 

@@ -83,8 +83,7 @@ class DefectReplayTest {
 
     /**
      * D3: a restart of one node while another was down took it back to 1.X: the list names no
-     * version, and none was read as older than 1.3 (#13181, #10163, #15693; seen on 2.0.3 in
-     * research: baselines 3a).
+     * version, and none was read as older than 1.3 (#13181, #10163, #15693; seen on 2.0.3).
      */
     @Test
     void d3AMemberThatIsDownWhileAnotherRestartsMovesNothing() {

@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * What happened to people (research: incidents 1 to 4, baselines 3a), as a history of what the
+ * What happened to people (incidents 1 to 4 of docs/tool/explain.md), as a history of what the
  * deciding member sees, under the boldest policies.
  */
 class IncidentReplayTest {
@@ -21,11 +21,11 @@ class IncidentReplayTest {
     private static final long EPOCH = 7;
 
     /**
-     * Xiaomi's incident, as measured on 2.0.3 (baselines 3a): all upgraded, node 3 stopped, node 1
-     * restarted. Node 1 finds node 3 in its list without a version and DOWN, takes that for older
-     * than 1.3, logs "Downgrade to 1.X", copies its stale view over the others' and loses
-     * acknowledged writes; with node 3 back it stays so for ever, because node 3 has no reason to
-     * say that it is ready. Here: ten times, every order of stop and restart; nothing moves.
+     * Xiaomi's incident, as measured on 2.0.3: all upgraded, node 3 stopped, node 1 restarted. Node
+     * 1 finds node 3 in its list without a version and DOWN, takes that for older than 1.3, logs
+     * "Downgrade to 1.X", copies its stale view over the others' and loses acknowledged writes;
+     * with node 3 back it stays so for ever, because node 3 has no reason to say that it is ready.
+     * Here: ten times, every order of stop and restart; nothing moves.
      */
     @Test
     void aRestartWhileAnotherMemberIsDownMovesNothing() {

@@ -166,7 +166,7 @@ final class ReportJson {
         extend.put("lastRefreshTime", nowMs);
         RaftJson.put(facts.raft(), extend);
         extend.put("raftPort", raftPort(membership.self()));
-        // a boolean: 2.0 and 2.1 cast it, and anything else ends their checks (D10)
+        // a boolean: anything else ends the checks of 2.0 and 2.1 (spec: upgrade-machinery D10)
         extend.put("readyToUpgrade", showsVersion && !staysOn1x);
         if (showsVersion) {
             extend.put("version", SelfFacts.SPEAKS);

@@ -59,7 +59,7 @@ class VersionRuleTest {
         assertThat(shows(Phase.LEGACY, false, SWITCHED_14, HTTP_14)).isTrue();
     }
 
-    /** Without one they fall back to 1.x (D3). */
+    /** Without one they fall back to 1.x (spec: upgrade-machinery D3). */
     @Test
     void isShownTo2xServers() {
         assertThat(shows(Phase.LEGACY, false, REAL_20, REAL_21)).isTrue();

@@ -18,8 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * What moved a 2.0/2.1 server between its 1.x and its 2.x model, from its own log. The rules of
- * those versions: {@code UpgradeJudgement} and its defects D1 to D18, as told in
- * docs/tool/explain.md.
+ * those versions: {@code UpgradeJudgement} and its defects (spec: upgrade-machinery 14).
  */
 final class ModeRules {
 
@@ -271,7 +270,8 @@ final class ModeRules {
                         member.address()
                                 + (member.self() ? " (this node)" : "")
                                 + " says it is not ready: its counts of services or instances"
-                                + " differ between the models, or copies are waiting (D13, D19)");
+                                + " differ between the models, or copies are waiting"
+                                + " (defects D13, D19)");
             }
         }
         String rule =

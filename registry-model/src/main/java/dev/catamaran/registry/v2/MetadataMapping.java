@@ -23,7 +23,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Service, cluster and instance metadata between records and wire objects (spec: 3.3, 3.4). */
+/**
+ * Service, cluster and instance metadata between records and wire objects (spec: jraft-groups 3.3,
+ * 3.4).
+ */
 final class MetadataMapping {
 
     /** Fields of the selectors of 2.0.0 to 2.0.3, whose parent class has a type. */

@@ -166,7 +166,7 @@ class ConversionWarningsTest {
                 .isEqualTo(new Decoded.Ok<>(instance));
     }
 
-    /** D20 (e): what is set up before its first instance becomes ephemeral on real 2.0 servers. */
+    /** On Nacos 2.0, a service set up while empty is ephemeral (spec: upgrade-machinery D20). */
     @Test
     void anEmptyServiceThatSomebodyHasSetUpIsCarriedAsPersistentWithAWarning() {
         ServiceEntry labelled = EMPTY.withService(ServiceRecord.of(KEY, 0, Map.of("k", "v")));

@@ -95,9 +95,9 @@ public record NacosServer(
 
     /**
      * The same, staying on the raft of 1.x with all its members alive: a version 1.3.2 is put first
-     * on its class path, which its upgrade check takes for its own (research: without that it
-     * leaves that raft for good within 15 s). Instance operations go to the 2.x groups first and
-     * are written a second time into legacy datums.
+     * on its class path, which its upgrade check takes for its own (without that it leaves that
+     * raft for good within 15 s). Instance operations go to the 2.x groups first and are written a
+     * second time into legacy datums.
      */
     public NacosServer keepingLegacyRaft() {
         return new NacosServer(version, heapMb, "1.3.2", wantsLogin, settings, jvmOptions);

@@ -126,12 +126,12 @@ class MirrorFiguresIT {
         return rate.measure(seats, clients, BETWEEN_TURNS, TURN);
     }
 
-    /** 20 services of 10 instances, as in baseline 3b; each call changes the weight of one. */
+    /** 20 services of 10 instances; each call changes the weight of one. */
     private static WriteRate changes() {
         return new WriteRate("changes", 20, 20 * EACH);
     }
 
-    /** Each call makes an instance, as in baseline 3e, in services that were not there before. */
+    /** Each call makes an instance, in services that were not there before. */
     private static WriteRate newInstances(int services) {
         return new WriteRate("new-" + System.nanoTime(), services);
     }

@@ -63,7 +63,7 @@ final class RollRun implements AutoCloseable {
                 if (plan.route() == Route.UP_FROM_14
                         && step instanceof RollStep.Ours
                         && reals() > 1) {
-                    // real 1.4 servers lose writes just after one has gone (baseline 3b)
+                    // real 1.4 servers lose writes just after one has gone
                     writers.holding(
                             () -> {
                                 take(step);

@@ -42,7 +42,9 @@ public record LegacySettings(
         LEFT
     }
 
-    /** What 1.x waits, at least, before it campaigns; it adds up to a third (spec 3.1). */
+    /**
+     * What 1.x waits, at least, before it campaigns; it adds up to a third (spec: legacy-raft 3.1).
+     */
     public static final Duration LEADER_TIMEOUT_1X = Duration.ofSeconds(15);
 
     /** Time between two beats of 1.x. */
