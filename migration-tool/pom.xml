@@ -178,7 +178,7 @@
             </configuration>
           </execution>
           <!-- The 2.x client has the class names of 1.4, so it stays off the class path: see
-               dev.catamaran.tool.applications.ClientLibraries. -->
+               dev.catamaran.tool.rehearse.applications.ClientLibraries. -->
           <execution>
             <id>nacos-client-2</id>
             <phase>process-resources</phase>

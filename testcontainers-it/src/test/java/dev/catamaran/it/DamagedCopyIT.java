@@ -10,11 +10,11 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.members.PortChoice;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -52,15 +52,15 @@ class DamagedCopyIT {
     private final HttpClient http = HttpClient.newHttpClient();
     private final MemberApi api = new MemberApi();
     private final MemberCluster cluster = new MemberCluster(api);
-    private Fleet fleet;
+    private LocalCluster fleet;
     private MemberProcess odd;
     private String sound;
 
     @BeforeEach
     void mirroring() throws IOException {
         fleet =
-                Fleet.prepare(
-                        Distribution.here().server(), folder, PortChoice.choose(3), List.of());
+                LocalCluster.prepare(
+                        Distribution.here().server(), folder, PortAllocator.choose(3), List.of());
         for (MemberProcess member : fleet.members()) {
             member.start();
         }

@@ -9,14 +9,14 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.home.HomeContents;
 import dev.catamaran.tool.home.HomeReader;
 import dev.catamaran.tool.home.SampleHome;
-import dev.catamaran.tool.members.Fleet;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.plan.Step;
-import dev.catamaran.tool.plan.Step.Victim;
 import dev.catamaran.tool.rehearse.Rehearsal;
 import dev.catamaran.tool.rehearse.RehearsalSettings;
-import dev.catamaran.tool.report.RehearsalReport;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.plan.Step;
+import dev.catamaran.tool.rehearse.plan.Step.Victim;
+import dev.catamaran.tool.rehearse.report.RehearsalReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,7 +99,8 @@ class FaultsIT {
         Path home = folder.resolve("sample");
         SampleHome.writeTo(home);
         RegistryTable sample = ((HomeContents.Records) HomeReader.read(List.of(home))).records();
-        try (Fleet fleet = Fleet.prepare(server, folder, PortChoice.choose(3), List.of())) {
+        try (LocalCluster fleet =
+                LocalCluster.prepare(server, folder, PortAllocator.choose(3), List.of())) {
             RehearsalSettings settings =
                     new RehearsalSettings(
                             sample, WRITES_PER_SECOND, 1_000, folder.resolve("clients"));

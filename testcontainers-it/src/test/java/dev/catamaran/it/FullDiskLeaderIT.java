@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.members.PortChoice;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,8 +40,10 @@ class FullDiskLeaderIT {
 
     @Test
     void aLeaderThatCannotSaveThePhaseLetsOthersLead() throws Exception {
-        List<Integer> ports = PortChoice.choose(3);
-        try (Fleet fleet = Fleet.prepare(Distribution.here().server(), folder, ports, List.of());
+        List<Integer> ports = PortAllocator.choose(3);
+        try (LocalCluster fleet =
+                        LocalCluster.prepare(
+                                Distribution.here().server(), folder, ports, List.of());
                 MemberApi api = new MemberApi()) {
             MemberCluster cluster = new MemberCluster(api);
             for (MemberProcess member : fleet.members()) {

@@ -11,13 +11,13 @@ import dev.catamaran.history.Outcome;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.writers.Load;
-import dev.catamaran.tool.writers.LoadSettings;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.writers.Workload;
+import dev.catamaran.tool.rehearse.writers.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,12 +41,12 @@ class LossyNetworkIT {
     @Test
     void aNetworkThatLosesPacketsMovesNothingLosesNothingAndIsNamed() throws Exception {
         try (LossyNetwork network = network();
-                Fleet fleet =
-                        Fleet.prepare(
+                LocalCluster fleet =
+                        LocalCluster.prepare(
                                 network.inside(Distribution.here().server(), folder),
                                 folder,
                                 LossyNetwork.HOST,
-                                PortChoice.choose(3),
+                                PortAllocator.choose(3),
                                 List.of());
                 MemberApi api = new MemberApi()) {
             MemberCluster cluster = new MemberCluster(api);
@@ -60,7 +60,7 @@ class LossyNetworkIT {
             long epoch = cluster.status(first).map(ClusterStatus::epoch).orElseThrow();
 
             History history = new History();
-            try (Load load = load(fleet, history);
+            try (Workload load = load(fleet, history);
                     PhaseWatch watch = PhaseWatch.start(fleet.addresses(), Phase.JRAFT, epoch)) {
                 load.start();
                 awaitWrites(history);
@@ -131,11 +131,12 @@ class LossyNetworkIT {
                 .count();
     }
 
-    private Load load(Fleet fleet, History history) throws Exception {
+    private Workload load(LocalCluster fleet, History history) throws Exception {
         long beganNs = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - beganNs;
-        return Load.connect(
-                new LoadSettings(fleet.addresses(), WRITES_PER_SECOND, folder.resolve("clients")),
+        return Workload.connect(
+                new WorkloadSettings(
+                        fleet.addresses(), WRITES_PER_SECOND, folder.resolve("clients")),
                 history,
                 clock,
                 address -> fleet.member(address).starts());

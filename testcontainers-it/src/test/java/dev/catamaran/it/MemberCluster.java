@@ -8,10 +8,10 @@ import dev.catamaran.history.Finding;
 import dev.catamaran.history.History;
 import dev.catamaran.history.HistoryChecker;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.writers.Load;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.writers.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ final class MemberCluster {
     }
 
     /** Waits until all members hold the same, and judges what each shows. */
-    List<Finding> judge(List<String> addresses, Load load, History history) throws IOException {
+    List<Finding> judge(List<String> addresses, Workload load, History history) throws IOException {
         await("equal copies everywhere")
                 .atMost(SOON)
                 .until(

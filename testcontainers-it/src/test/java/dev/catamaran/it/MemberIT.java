@@ -8,10 +8,10 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.members.PortChoice;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -37,8 +37,10 @@ class MemberIT {
 
     @Test
     void keepsAnInstanceThatItAcknowledgedOverAKill() throws Exception {
-        List<Integer> ports = PortChoice.choose(1);
-        try (Fleet fleet = Fleet.prepare(Distribution.here().server(), folder, ports, List.of());
+        List<Integer> ports = PortAllocator.choose(1);
+        try (LocalCluster fleet =
+                        LocalCluster.prepare(
+                                Distribution.here().server(), folder, ports, List.of());
                 MemberApi api = new MemberApi()) {
             MemberProcess member = fleet.members().get(0);
             member.start();

@@ -10,13 +10,13 @@ import dev.catamaran.server.boot.FaultPlanter;
 import dev.catamaran.tool.home.HomeContents;
 import dev.catamaran.tool.home.HomeReader;
 import dev.catamaran.tool.home.SampleHome;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.plan.Step;
 import dev.catamaran.tool.rehearse.Rehearsal;
 import dev.catamaran.tool.rehearse.RehearsalSettings;
-import dev.catamaran.tool.report.RehearsalReport;
-import dev.catamaran.tool.report.StepReport;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.plan.Step;
+import dev.catamaran.tool.rehearse.report.RehearsalReport;
+import dev.catamaran.tool.rehearse.report.StepReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,11 +122,11 @@ class PlantedFaultIT {
                                 new Step.StartLoad(),
                                 new Step.Move(Phase.MIRRORING, false, false)));
         steps.addAll(List.of(rest));
-        try (Fleet fleet =
-                Fleet.prepare(
+        try (LocalCluster fleet =
+                LocalCluster.prepare(
                         Distribution.here().brokenServer(fault),
                         folder,
-                        PortChoice.choose(3),
+                        PortAllocator.choose(3),
                         List.of())) {
             RehearsalSettings settings =
                     new RehearsalSettings(

@@ -14,14 +14,14 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.server.boot.DeadlyClockwork;
 import dev.catamaran.server.boot.FaultPlanter;
 import dev.catamaran.server.time.Failpoint;
-import dev.catamaran.tool.members.Fleet;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.plan.Step;
-import dev.catamaran.tool.writers.Load;
-import dev.catamaran.tool.writers.LoadSettings;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.plan.Step;
+import dev.catamaran.tool.rehearse.writers.Workload;
+import dev.catamaran.tool.rehearse.writers.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,9 @@ class ProcessRunsIT {
         int runs = Integer.getInteger("catamaran.it.runs", 4);
         long from = Long.getLong("catamaran.it.from", 1);
         LaunchSpec server = Distribution.here().brokenServer(FaultPlanter.DIES_WHEN_TOLD);
-        try (Fleet fleet = Fleet.prepare(server, folder, PortChoice.choose(MEMBERS), List.of());
+        try (LocalCluster fleet =
+                        LocalCluster.prepare(
+                                server, folder, PortAllocator.choose(MEMBERS), List.of());
                 MemberApi api = new MemberApi()) {
             MemberCluster cluster = new MemberCluster(api);
             for (MemberProcess member : fleet.members()) {
@@ -77,7 +79,7 @@ class ProcessRunsIT {
             fleet.members().forEach(cluster::awaitReady);
             cluster.climb(fleet.addresses(), Phase.MIRRORING);
             History history = new History();
-            try (Load load = load(fleet, history)) {
+            try (Workload load = load(fleet, history)) {
                 load.start();
                 for (long seed = from; seed < from + runs; seed++) {
                     Witness.seed(seed);
@@ -105,7 +107,7 @@ class ProcessRunsIT {
     }
 
     /** Leads the cluster somewhere while something happens to a member; tells what. */
-    private String play(Random random, Fleet fleet, MemberApi api, MemberCluster cluster)
+    private String play(Random random, LocalCluster fleet, MemberApi api, MemberCluster cluster)
             throws Exception {
         Phase now = cluster.statusOf(fleet.addresses().get(0)).phase();
         Phase to = now == Phase.JRAFT ? Phase.MIRRORING : Phase.JRAFT;
@@ -144,7 +146,7 @@ class ProcessRunsIT {
     }
 
     /** Whoever comes to a point first dies there; false if nobody does. */
-    private static boolean diesAt(Failpoint point, Phase to, Fleet fleet, MemberApi api)
+    private static boolean diesAt(Failpoint point, Phase to, LocalCluster fleet, MemberApi api)
             throws Exception {
         for (MemberProcess member : fleet.members()) {
             Files.writeString(DeadlyClockwork.order(member.home()), point.name());
@@ -173,7 +175,7 @@ class ProcessRunsIT {
     }
 
     /** Orders it at every member that answers; whether that helps is seen from the phase. */
-    private static void order(Phase to, Fleet fleet, MemberApi api) {
+    private static void order(Phase to, LocalCluster fleet, MemberApi api) {
         for (String address : fleet.addresses()) {
             try {
                 if (api.order(address, to, false).isOk()) {
@@ -185,7 +187,7 @@ class ProcessRunsIT {
         }
     }
 
-    private static void lead(Phase to, Fleet fleet, MemberApi api, MemberCluster cluster) {
+    private static void lead(Phase to, LocalCluster fleet, MemberApi api, MemberCluster cluster) {
         await("phase " + to)
                 .atMost(SOON)
                 .pollInterval(LOOK)
@@ -213,10 +215,11 @@ class ProcessRunsIT {
                 .count();
     }
 
-    private Load load(Fleet fleet, History history) throws Exception {
+    private Workload load(LocalCluster fleet, History history) throws Exception {
         long beganNs = System.nanoTime();
-        return Load.connect(
-                new LoadSettings(fleet.addresses(), WRITES_PER_SECOND, folder.resolve("clients")),
+        return Workload.connect(
+                new WorkloadSettings(
+                        fleet.addresses(), WRITES_PER_SECOND, folder.resolve("clients")),
                 history,
                 () -> System.nanoTime() - beganNs,
                 address -> fleet.member(address).starts());

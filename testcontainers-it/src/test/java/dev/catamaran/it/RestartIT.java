@@ -9,13 +9,13 @@ import dev.catamaran.history.Outcome;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.writers.Load;
-import dev.catamaran.tool.writers.LoadSettings;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.writers.Workload;
+import dev.catamaran.tool.rehearse.writers.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -49,10 +49,11 @@ class RestartIT {
     @Test
     void noOrderOfStopsAndRestartsMovesTheClusterOrLosesAWrite() throws Exception {
         int rounds = Integer.getInteger("catamaran.it.rounds", 1);
-        List<Integer> ports = PortChoice.choose(MEMBERS);
+        List<Integer> ports = PortAllocator.choose(MEMBERS);
         // of a cluster at other addresses, in whose raft group real 1.4 servers kept their records
         List<Path> homes = GoldenHomes.unpack("1.4.2", folder.resolve("old"));
-        try (Fleet fleet = Fleet.prepare(Distribution.here().server(), folder, ports, homes);
+        try (LocalCluster fleet =
+                        LocalCluster.prepare(Distribution.here().server(), folder, ports, homes);
                 MemberApi api = new MemberApi()) {
             MemberCluster cluster = new MemberCluster(api);
             for (MemberProcess member : fleet.members()) {
@@ -67,7 +68,7 @@ class RestartIT {
                             .orElseThrow();
 
             History history = new History();
-            try (Load load = load(fleet, history);
+            try (Workload load = load(fleet, history);
                     PhaseWatch watch = PhaseWatch.start(fleet.addresses(), Phase.JRAFT, epoch)) {
                 load.start();
                 play(fleet, cluster, history, rounds);
@@ -89,7 +90,7 @@ class RestartIT {
         }
     }
 
-    private void play(Fleet fleet, MemberCluster cluster, History history, int rounds)
+    private void play(LocalCluster fleet, MemberCluster cluster, History history, int rounds)
             throws Exception {
         int turn = 0;
         for (int round = 0; round < rounds; round++) {
@@ -169,11 +170,12 @@ class RestartIT {
         return call instanceof Call.Write write && write.outcome() == Outcome.ACKNOWLEDGED;
     }
 
-    private Load load(Fleet fleet, History history) throws Exception {
+    private Workload load(LocalCluster fleet, History history) throws Exception {
         long beganNs = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - beganNs;
-        return Load.connect(
-                new LoadSettings(fleet.addresses(), WRITES_PER_SECOND, folder.resolve("clients")),
+        return Workload.connect(
+                new WorkloadSettings(
+                        fleet.addresses(), WRITES_PER_SECOND, folder.resolve("clients")),
                 history,
                 clock,
                 address -> fleet.member(address).starts());

@@ -15,10 +15,10 @@ import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.writers.Load;
-import dev.catamaran.tool.writers.LoadSettings;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.writers.Workload;
+import dev.catamaran.tool.rehearse.writers.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,7 +182,7 @@ class ScaleIT {
         private final MemberOrders orders = new MemberOrders();
         private final MemberCluster members = new MemberCluster(api);
         private final ServerCluster cluster;
-        private final Load load;
+        private final Workload load;
         private final PhaseWatch watch;
         private final long epoch;
 
@@ -217,11 +217,11 @@ class ScaleIT {
             return scene;
         }
 
-        private Load load(Path folder) throws Exception {
+        private Workload load(Path folder) throws Exception {
             long beganNs = System.nanoTime();
             LongSupplier clock = () -> System.nanoTime() - beganNs;
-            return Load.connect(
-                    new LoadSettings(three, WRITES_PER_SECOND, folder.resolve("clients")),
+            return Workload.connect(
+                    new WorkloadSettings(three, WRITES_PER_SECOND, folder.resolve("clients")),
                     history,
                     clock,
                     address -> starts.get());

@@ -3,17 +3,17 @@ package dev.catamaran.tool.command;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.home.HomeContents;
 import dev.catamaran.tool.home.HomeReader;
-import dev.catamaran.tool.members.Fleet;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.plan.RehearsalPlan;
-import dev.catamaran.tool.plan.Step;
 import dev.catamaran.tool.rehearse.Rehearsal;
 import dev.catamaran.tool.rehearse.RehearsalSettings;
-import dev.catamaran.tool.report.HtmlReport;
-import dev.catamaran.tool.report.JsonReport;
-import dev.catamaran.tool.report.RehearsalReport;
-import dev.catamaran.tool.report.TextReport;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.plan.RehearsalPlan;
+import dev.catamaran.tool.rehearse.plan.Step;
+import dev.catamaran.tool.rehearse.report.HtmlReport;
+import dev.catamaran.tool.rehearse.report.JsonReport;
+import dev.catamaran.tool.rehearse.report.RehearsalReport;
+import dev.catamaran.tool.rehearse.report.TextReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -114,7 +114,8 @@ final class RehearseCommand implements Callable<Integer> {
             return refuse(refused.text());
         }
         RegistryTable base = ((HomeContents.Records) contents).records();
-        if (base.entries().keySet().stream().anyMatch(dev.catamaran.tool.writers.Load::writes)) {
+        if (base.entries().keySet().stream()
+                .anyMatch(dev.catamaran.tool.rehearse.writers.Workload::writes)) {
             return refuse(
                     "the homes hold services of the group that the rehearsal writes to. Rehearse"
                             + " with homes that never took part in one.");
@@ -175,9 +176,9 @@ final class RehearseCommand implements Callable<Integer> {
     private int rehearse(RegistryTable base, LaunchSpec launch) throws IOException {
         PrintWriter live = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
         Path folder = Files.createTempDirectory("catamaran-rehearsal");
-        List<Integer> ports = PortChoice.choose(MEMBERS);
+        List<Integer> ports = PortAllocator.choose(MEMBERS);
         RehearsalReport report;
-        try (Fleet fleet = Fleet.prepare(launch, folder, ports, from)) {
+        try (LocalCluster fleet = LocalCluster.prepare(launch, folder, ports, from)) {
             List<Step> steps = RehearsalPlan.full();
             live.println("members " + String.join(", ", fleet.addresses()) + " in " + folder);
             live.flush();
@@ -204,7 +205,7 @@ final class RehearseCommand implements Callable<Integer> {
         live.flush();
     }
 
-    private static void tellHowToStop(PrintWriter live, Fleet fleet) {
+    private static void tellHowToStop(PrintWriter live, LocalCluster fleet) {
         List<String> running = Rehearsal.running(fleet);
         say(live, "still running: " + String.join(", ", running));
         String pids =
@@ -217,7 +218,7 @@ final class RehearseCommand implements Callable<Integer> {
         say(live, "stop them with: kill " + pids + " && rm -r " + fleet.folder());
     }
 
-    private static void cleanUp(PrintWriter live, Fleet fleet, RehearsalReport report)
+    private static void cleanUp(PrintWriter live, LocalCluster fleet, RehearsalReport report)
             throws IOException {
         if (report.verdict() == RehearsalReport.Verdict.PASSED) {
             fleet.removeHomes();

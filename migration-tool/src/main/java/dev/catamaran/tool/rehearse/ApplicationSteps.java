@@ -1,7 +1,7 @@
 package dev.catamaran.tool.rehearse;
 
-import dev.catamaran.tool.applications.ApplicationReport;
-import dev.catamaran.tool.applications.Applications;
+import dev.catamaran.tool.rehearse.applications.ApplicationReport;
+import dev.catamaran.tool.rehearse.applications.Applications;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +16,11 @@ final class ApplicationSteps implements AutoCloseable {
     private static final long VERDICT_LIMIT_MS = 300_000;
 
     private final List<String> members;
-    private final Waiting waiting;
+    private final Poller waiting;
     private final Observations seen;
     private @Nullable Applications applications;
 
-    ApplicationSteps(List<String> members, Waiting waiting, Observations seen) {
+    ApplicationSteps(List<String> members, Poller waiting, Observations seen) {
         this.members = members;
         this.waiting = waiting;
         this.seen = seen;

@@ -12,11 +12,11 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.report.BaseFinding;
-import dev.catamaran.tool.writers.Load;
-import dev.catamaran.tool.writers.RecordContents;
-import dev.catamaran.tool.writers.SeenInstance;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.report.BaselineFinding;
+import dev.catamaran.tool.rehearse.writers.RecordContents;
+import dev.catamaran.tool.rehearse.writers.SeenInstance;
+import dev.catamaran.tool.rehearse.writers.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,18 +31,18 @@ final class Checkpoint {
     private static final long EQUAL_LIMIT_MS = 30_000;
 
     private final Cluster cluster;
-    private final Waiting waiting;
+    private final Poller waiting;
     private final Observations seen;
-    private final BaseCheck base;
+    private final BaselineCheck base;
     private final HistoryChecker checker;
     private final List<Finding> findings = new ArrayList<>();
-    private final List<BaseFinding> baseFindings = new ArrayList<>();
+    private final List<BaselineFinding> baseFindings = new ArrayList<>();
 
     Checkpoint(
             Cluster cluster,
-            Waiting waiting,
+            Poller waiting,
             Observations seen,
-            BaseCheck base,
+            BaselineCheck base,
             HistoryChecker checker) {
         this.cluster = cluster;
         this.waiting = waiting;
@@ -55,7 +55,7 @@ final class Checkpoint {
         return List.copyOf(findings);
     }
 
-    List<BaseFinding> baseFindings() {
+    List<BaselineFinding> baseFindings() {
         return List.copyOf(baseFindings);
     }
 
@@ -68,7 +68,7 @@ final class Checkpoint {
         for (String address : cluster.fleet().addresses()) {
             try {
                 RegistryTable table = cluster.api().records(address, Stack.LEGACY);
-                List<BaseFinding> wrong = base.check("legacy of " + address, table);
+                List<BaselineFinding> wrong = base.check("legacy of " + address, table);
                 if (!wrong.isEmpty()) {
                     return Optional.of(wrong.size() + " differ, first: " + wrong.get(0).text());
                 }
@@ -80,7 +80,7 @@ final class Checkpoint {
     }
 
     /** Judges all members and tells in one line what came of it. The writers must be resting. */
-    String judge(Load load, History history) throws StepFailed {
+    String judge(Workload load, History history) throws StepFailed {
         Phase phase =
                 cluster.newest()
                         .map(ClusterStatus::phase)
@@ -132,7 +132,7 @@ final class Checkpoint {
         return Optional.empty();
     }
 
-    private List<FinalView> views(Load load, Phase phase) throws StepFailed {
+    private List<FinalView> views(Workload load, Phase phase) throws StepFailed {
         List<FinalView> views = new ArrayList<>();
         try {
             for (String address : cluster.fleet().addresses()) {
@@ -163,7 +163,7 @@ final class Checkpoint {
         }
     }
 
-    private static Map<InstanceKey, List<Value>> byRecord(Load load, RegistryTable table) {
+    private static Map<InstanceKey, List<Value>> byRecord(Workload load, RegistryTable table) {
         Map<InstanceKey, List<Value>> byRecord = new HashMap<>();
         for (InstanceKey record : load.records()) {
             List<Value> values =

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.rehearse;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -17,19 +17,19 @@ final class Cluster {
     /** A member starts beside two others and the applications, which may share two busy cores. */
     private static final long READY_LIMIT_MS = 120_000;
 
-    private final Fleet fleet;
+    private final LocalCluster fleet;
     private final MemberApi api;
-    private final Waiting waiting;
+    private final Poller waiting;
     private final Observations seen;
 
-    Cluster(Fleet fleet, MemberApi api, Waiting waiting, Observations seen) {
+    Cluster(LocalCluster fleet, MemberApi api, Poller waiting, Observations seen) {
         this.fleet = fleet;
         this.api = api;
         this.waiting = waiting;
         this.seen = seen;
     }
 
-    Fleet fleet() {
+    LocalCluster fleet() {
         return fleet;
     }
 

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.rehearse;
 
-import dev.catamaran.tool.applications.Outage;
-import dev.catamaran.tool.members.ClusterStatus;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.report.MemberReport;
-import dev.catamaran.tool.report.Timeline;
+import dev.catamaran.tool.rehearse.applications.Outage;
+import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.report.MemberReport;
+import dev.catamaran.tool.rehearse.report.Timeline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -9,17 +9,17 @@ import dev.catamaran.history.HistoryChecker;
 import dev.catamaran.history.Pause;
 import dev.catamaran.history.Story;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.applications.ApplicationReport;
-import dev.catamaran.tool.members.Fleet;
-import dev.catamaran.tool.members.MemberApi;
-import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.plan.Step;
-import dev.catamaran.tool.report.RehearsalReport;
-import dev.catamaran.tool.report.StepReport;
-import dev.catamaran.tool.report.Tally;
-import dev.catamaran.tool.report.Timeline;
-import dev.catamaran.tool.writers.Load;
-import dev.catamaran.tool.writers.LoadSettings;
+import dev.catamaran.tool.rehearse.applications.ApplicationReport;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.rehearse.plan.Step;
+import dev.catamaran.tool.rehearse.report.FindingCounts;
+import dev.catamaran.tool.rehearse.report.RehearsalReport;
+import dev.catamaran.tool.rehearse.report.StepReport;
+import dev.catamaran.tool.rehearse.report.Timeline;
+import dev.catamaran.tool.rehearse.writers.Workload;
+import dev.catamaran.tool.rehearse.writers.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -38,15 +38,15 @@ public final class Rehearsal {
     private static final int MOST_STORIES = 5;
 
     private final RehearsalSettings settings;
-    private final Fleet fleet;
+    private final LocalCluster fleet;
     private final Consumer<String> live;
     private final LongSupplier clock;
     private final Observations seen;
-    private final Waiting waiting;
+    private final Poller waiting;
     private final History history = new History();
     private final HistoryChecker checker = new HistoryChecker(LATE_NS);
-    private final List<Ledger.Taken> taken = new ArrayList<>();
-    private final BaseCheck base;
+    private final List<StepStatistics.Taken> taken = new ArrayList<>();
+    private final BaselineCheck base;
     private final ApplicationSteps applications;
 
     /**
@@ -54,15 +54,15 @@ public final class Rehearsal {
      *
      * @param live takes one line per step as it ends
      */
-    public Rehearsal(RehearsalSettings settings, Fleet fleet, Consumer<String> live) {
+    public Rehearsal(RehearsalSettings settings, LocalCluster fleet, Consumer<String> live) {
         this.settings = settings;
         this.fleet = fleet;
         this.live = live;
         long beganNs = System.nanoTime();
         this.clock = () -> System.nanoTime() - beganNs;
         this.seen = new Observations(clock);
-        this.waiting = new Waiting(clock);
-        this.base = new BaseCheck(settings.base());
+        this.waiting = new Poller(clock);
+        this.base = new BaselineCheck(settings.base());
         this.applications = new ApplicationSteps(fleet.addresses(), waiting, seen);
     }
 
@@ -71,13 +71,15 @@ public final class Rehearsal {
         try (MemberApi api = new MemberApi();
                 MemberApi watchApi = new MemberApi();
                 ClosedPort probed = ClosedPort.reserve();
-                Load load = load(probed.number());
+                Workload load = load(probed.number());
                 applications) {
             Cluster cluster = new Cluster(fleet, api, waiting, seen);
             Checkpoint checkpoint = new Checkpoint(cluster, waiting, seen, base, checker);
-            Moves moves = new Moves(cluster, waiting, seen, history, settings.dwellMs());
+            ClusterActions moves =
+                    new ClusterActions(cluster, waiting, seen, history, settings.dwellMs());
             String failure = "";
-            try (Watch watch = new Watch(new Cluster(fleet, watchApi, waiting, seen), seen)) {
+            try (StatusSampler watch =
+                    new StatusSampler(new Cluster(fleet, watchApi, waiting, seen), seen)) {
                 watch.start();
                 for (int i = 0; i < steps.size() && failure.isEmpty(); i++) {
                     failure = take(steps.get(i), i + 1, steps.size(), load, checkpoint, moves);
@@ -88,10 +90,10 @@ public final class Rehearsal {
         }
     }
 
-    private Load load(int probedPort) {
+    private Workload load(int probedPort) {
         try {
-            return Load.connect(
-                    new LoadSettings(
+            return Workload.connect(
+                    new WorkloadSettings(
                             fleet.addresses(),
                             settings.writesPerSecond(),
                             settings.scratch(),
@@ -106,7 +108,12 @@ public final class Rehearsal {
 
     /** Takes one step; gives the reason if it failed, else an empty text. */
     private String take(
-            Step step, int number, int of, Load load, Checkpoint checkpoint, Moves moves) {
+            Step step,
+            int number,
+            int of,
+            Workload load,
+            Checkpoint checkpoint,
+            ClusterActions moves) {
         long startNs = clock.getAsLong();
         String note;
         boolean ok = true;
@@ -116,8 +123,8 @@ public final class Rehearsal {
             note = String.valueOf(e.getMessage());
             ok = false;
         }
-        Ledger.Taken now =
-                new Ledger.Taken(
+        StepStatistics.Taken now =
+                new StepStatistics.Taken(
                         step,
                         startNs,
                         clock.getAsLong(),
@@ -130,7 +137,8 @@ public final class Rehearsal {
         return ok ? "" : step.title() + ": " + note;
     }
 
-    private String act(Step step, Load load, Checkpoint checkpoint, Moves moves) throws StepFailed {
+    private String act(Step step, Workload load, Checkpoint checkpoint, ClusterActions moves)
+            throws StepFailed {
         if (step instanceof Step.StartMembers) {
             moves.startAll();
             checkpoint.awaitBase(BASE_LIMIT_MS);
@@ -166,7 +174,7 @@ public final class Rehearsal {
         throw new AssertionError("no way to take " + step);
     }
 
-    private String judge(Step.Checkpoint point, Load load, Checkpoint checkpoint)
+    private String judge(Step.Checkpoint point, Workload load, Checkpoint checkpoint)
             throws StepFailed {
         if (point.last()) {
             load.stop();
@@ -180,8 +188,9 @@ public final class Rehearsal {
         }
     }
 
-    private void tell(Ledger.Taken now, int number, int of, List<Pause.Span> spans) {
-        StepReport report = new Ledger(history.calls(), spans, seen).reports(List.of(now)).get(0);
+    private void tell(StepStatistics.Taken now, int number, int of, List<Pause.Span> spans) {
+        StepReport report =
+                new StepStatistics(history.calls(), spans, seen).reports(List.of(now)).get(0);
         live.accept(
                 "%7.1fs  %2d/%d  %-7s %-58s %5.1fs  %s"
                         .formatted(
@@ -199,14 +208,14 @@ public final class Rehearsal {
                                                 report.note())));
     }
 
-    private RehearsalReport report(Load load, Checkpoint checkpoint, String failure) {
+    private RehearsalReport report(Workload load, Checkpoint checkpoint, String failure) {
         List<Call> calls = history.calls();
         List<Finding> findings = new ArrayList<>(checkpoint.findings());
         findings.addAll(checker.judge(calls, List.of()));
         tellStories(findings, calls);
-        Ledger ledger = new Ledger(calls, load.spans(), seen);
+        StepStatistics ledger = new StepStatistics(calls, load.spans(), seen);
         List<StepReport> steps = ledger.reports(taken);
-        Tally tally = Tally.of(findings, checkpoint.baseFindings());
+        FindingCounts tally = FindingCounts.of(findings, checkpoint.baseFindings());
         long endMs = seen.nowMs();
         ApplicationReport consumed = applications.report();
         boolean passed = failure.isEmpty() && tally.isClean() && consumed.isClean();
@@ -247,7 +256,7 @@ public final class Rehearsal {
                         });
     }
 
-    private static String because(Tally tally, ApplicationReport consumed, String failure) {
+    private static String because(FindingCounts tally, ApplicationReport consumed, String failure) {
         List<String> reasons = new ArrayList<>();
         if (!tally.isClean()) {
             reasons.add(
@@ -278,7 +287,7 @@ public final class Rehearsal {
     }
 
     /** Addresses and process ids of the members that run. */
-    public static List<String> running(Fleet fleet) {
+    public static List<String> running(LocalCluster fleet) {
         return fleet.members().stream()
                 .filter(MemberProcess::isAlive)
                 .map(member -> member.address() + " pid " + member.pid())

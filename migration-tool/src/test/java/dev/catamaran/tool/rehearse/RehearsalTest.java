@@ -9,12 +9,12 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
-import dev.catamaran.tool.members.Fleet;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.members.PortChoice;
-import dev.catamaran.tool.plan.Step;
-import dev.catamaran.tool.report.RehearsalReport;
-import dev.catamaran.tool.report.StepReport;
+import dev.catamaran.tool.rehearse.members.LocalCluster;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.rehearse.plan.Step;
+import dev.catamaran.tool.rehearse.report.RehearsalReport;
+import dev.catamaran.tool.rehearse.report.StepReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,8 +64,9 @@ class RehearsalTest {
                                 "-XX:TieredStopAtLevel=1"),
                         System.getProperty("java.class.path"),
                         FakeMember.class.getName());
-        try (Fleet fleet =
-                Fleet.prepare(launch, folder.resolve("homes"), PortChoice.choose(3), List.of())) {
+        try (LocalCluster fleet =
+                LocalCluster.prepare(
+                        launch, folder.resolve("homes"), PortAllocator.choose(3), List.of())) {
             cluster.led(fleet.addresses().get(0), fleet.addresses().get(1));
             RehearsalSettings settings =
                     new RehearsalSettings(base, 50, 0, folder.resolve("clients"));

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.vitals;
 
-import dev.catamaran.tool.members.PortChoice;
+import dev.catamaran.tool.rehearse.members.PortAllocator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,7 +54,7 @@ public final class FakeServer implements AutoCloseable {
 
     /** Answers at a free port and at those that belong to it, but for some. */
     public FakeServer(int... closedOffsets) throws Exception {
-        port = PortChoice.choose(1).get(0);
+        port = PortAllocator.choose(1).get(0);
         http =
                 ServerBootstrap.bootstrap()
                         .setCanonicalHostName("127.0.0.1")

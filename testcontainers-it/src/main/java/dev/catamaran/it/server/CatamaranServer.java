@@ -1,7 +1,7 @@
 package dev.catamaran.it.server;
 
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

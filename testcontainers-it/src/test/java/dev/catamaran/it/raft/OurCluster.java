@@ -9,7 +9,7 @@ import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.members.MemberApi;
+import dev.catamaran.tool.rehearse.members.MemberApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

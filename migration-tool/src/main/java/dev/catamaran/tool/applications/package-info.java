@@ -1,9 +1,0 @@
-/**
- * The applications of a rehearsal: providers that register ephemeral instances through the Nacos
- * 1.x and 2.x clients, consumers that watch them, and a pure judge of what the consumers saw. All
- * times are milliseconds since the rehearsal began.
- */
-@NullMarked
-package dev.catamaran.tool.applications;
-
-import org.jspecify.annotations.NullMarked;
