@@ -26,7 +26,7 @@
 
   <profiles>
     <!-- Mutation testing: does a test fail for every rule that is broken? Takes minutes, so by hand
-         (docs/reference/mutation.md):
+         (docs/testing.md):
          mvn -P mutation -pl upgrade-judgement test-compile org.pitest:pitest-maven:mutationCoverage
          and with -Dmutation.classes=dev.catamaran.judgement.Dwell for one class. -->
     <profile>

@@ -1,6 +1,6 @@
 /*
  * The ladder from 1.x to 2.x: who may write where, while members crash, are cut off, fall behind and
- * say nothing. docs/model.md tells how it maps to the code; `model/check` runs it.
+ * say nothing. docs/testing.md tells how it maps to the code; `model/check` runs it.
  *
  * Three planned members (0..2), one of which leads the transition group (0 or 1). Two stacks, each
  * a raft of its own: what is committed stays, a leader that was replaced commits nothing. Records

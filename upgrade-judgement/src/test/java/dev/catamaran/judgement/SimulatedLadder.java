@@ -16,9 +16,9 @@ import java.util.Random;
 /**
  * A cluster of three round the real {@link Judge}: it alone decides when phases change, and {@link
  * UpgradeState} says who is primary and what is mirrored. Members, stacks, mirrors and fences round
- * it are small and follow the server's rules (docs/model.md); a seed makes them crash, lag and say
- * nothing. What happens is written down as a {@link Trace}, and what must hold is looked at after
- * every step.
+ * it are small and follow the server's rules (docs/testing.md); a seed makes them crash, lag and
+ * say nothing. What happens is written down as a {@link Trace}, and what must hold is looked at
+ * after every step.
  */
 final class SimulatedLadder {
 

@@ -16,7 +16,7 @@ final class ConfigGroupCheck {
 
     private static final String WAY_OUT =
             "move the configurations to an external database first"
-                    + " (docs/runbooks/beside-real-servers.md#embedded-storage), or, if none of"
+                    + " (docs/reference/preflight.md#embedded-storage), or, if none of"
                     + " them is needed, start with --set "
                     + SettingKey.CONFIG_GROUP.key()
                     + "=give-up";

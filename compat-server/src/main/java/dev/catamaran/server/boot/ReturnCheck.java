@@ -111,7 +111,7 @@ final class ReturnCheck implements WayBackCheck.Home {
                                                 + "); to go on from there would undo its writes",
                                         home.resolve("data/naming/data").resolve(file).toString(),
                                         "if the 1.x cluster is the true one, begin a new attempt:"
-                                                + " docs/runbooks/new-attempt.md; if it was started"
+                                                + " docs/runbooks/rollback.md; if it was started"
                                                 + " by mistake and the other members went on, move"
                                                 + " data/naming/data and data/catamaran/legacy away"
                                                 + " together: they send the records again"));

@@ -12,7 +12,7 @@ import dev.catamaran.judgement.Stack;
  * @param from stack to copy from
  * @param fenced whether only a drain may copy: an ordinary turn may have read the source before it
  *     was sealed, and what it sends under the fence's epoch could arrive after another leader of
- *     the group has compared both stacks (docs/model.md)
+ *     the group has compared both stacks (docs/testing.md)
  */
 public record Assignment(long epoch, long term, Stack from, boolean fenced) {
     public Assignment {

@@ -56,7 +56,7 @@ class ReturnCheckTest {
         Refusal refusal = new ReturnCheck(home).check(JRAFT).orElseThrow();
         assertThat(refusal.what()).contains("a 1.x server has written").contains("epoch 2");
         assertThat(refusal.where()).endsWith(LIST + "new");
-        assertThat(refusal.todo()).contains("docs/runbooks/new-attempt.md");
+        assertThat(refusal.todo()).contains("docs/runbooks/rollback.md");
     }
 
     @Test

@@ -149,7 +149,7 @@ class MirrorTest extends MirrorFixture {
         await().until(() -> legacy.switches().equals(Optional.of(back)));
     }
 
-    /** An ordinary turn may have read the source before it was sealed (docs/model.md). */
+    /** An ordinary turn may have read the source before it was sealed (docs/testing.md). */
     @Test
     void behindAFenceOnlyADrainCopies() {
         legacy.put(put("a", 1, "1"));

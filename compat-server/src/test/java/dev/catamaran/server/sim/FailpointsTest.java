@@ -31,7 +31,7 @@ class FailpointsTest {
     /** Enough to come so often to the rarest of them. */
     private static final int SEEDS = 60;
 
-    private static final Path PAGE = Path.of("../docs/reference/failpoints.md");
+    private static final Path PAGE = Path.of("../docs/testing.md");
 
     @TempDir Path folder;
 

@@ -159,7 +159,7 @@ record LiveNode(
     /** What is wrong with one raft group, as {@code /catamaran/v1/raft} tells it. */
     record GroupTrouble(String group, String id, String what, String advice) {}
 
-    /** What real servers would do by their own code; docs/runbooks/beside-real-servers.md. */
+    /** What real servers would do by their own code; docs/reference/preflight.md. */
     record Foretold(String check, String member, String evidence, String danger, String advice) {}
 
     /** One reason of a judge, as docs/reference/decisions.md tells it; absent fields are empty. */

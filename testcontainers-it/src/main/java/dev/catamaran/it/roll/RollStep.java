@@ -71,7 +71,7 @@ public sealed interface RollStep {
     }
 
     /**
-     * All stop, and the servers that the plan began with start on the homes (runbook: back-to-1x).
+     * All stop, and the servers that the plan began with start on the homes (runbook: rollback).
      *
      * @param leavesRaft whether they then leave the raft of 1.x, as 1.4 does, or stay as older ones
      */

@@ -188,7 +188,7 @@ final class RollRun implements AutoCloseable {
         node.awaitUp(UP);
     }
 
-    /** As docs/runbooks/back-to-1x.md has it. */
+    /** As docs/runbooks/rollback.md has it. */
     private void turnBack(boolean leavesRaft) throws IOException {
         ServerNode leader = HomeOf14.awaitLeader(cluster.nodes());
         List<ServerNode> followers =

@@ -113,7 +113,7 @@ public record LegacySettings(
                             + foreign.get().key()
                             + " into this home since a group of Catamaran members did; to go on"
                             + " from there would undo its writes. Begin a new attempt:"
-                            + " docs/runbooks/new-attempt.md");
+                            + " docs/runbooks/rollback.md");
         }
     }
 

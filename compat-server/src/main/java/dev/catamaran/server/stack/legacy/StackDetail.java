@@ -21,7 +21,7 @@ final class StackDetail {
             return "datums of this member are missing, or could not be read and were set aside in"
                     + " data/catamaran/quarantine; it does not lead until it has read what the"
                     + " others hold: start those that are down. If all say this, see"
-                    + " docs/runbooks/new-attempt.md";
+                    + " docs/runbooks/rollback.md";
         }
         if (state.leader().isEmpty() && loop.heldBack().isPresent()) {
             return "does not campaign: " + loop.heldBack().get();
