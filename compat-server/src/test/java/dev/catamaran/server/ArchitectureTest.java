@@ -2,6 +2,7 @@ package dev.catamaran.server;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -9,11 +10,15 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import org.springframework.context.annotation.Bean;
 
-/** Which room may know which. */
+/** The dependencies that packages may have on each other. */
 @AnalyzeClasses(packages = "dev.catamaran", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     private static final String SERVER = "dev.catamaran.server";
+
+    @ArchTest
+    static final ArchRule PACKAGES_HAVE_NO_CYCLES =
+            slices().matching(SERVER + ".(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule JRAFT_IS_BEHIND_ONE_DOOR =

@@ -13,6 +13,7 @@ import dev.catamaran.server.ops.ResyncDesk;
 import dev.catamaran.server.ops.ScaleDesk;
 import dev.catamaran.server.ops.SeatDesk;
 import dev.catamaran.server.ops.StatusReport;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.transition.AuditTrail;

@@ -1,11 +1,18 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.server.boot.MemberLives.Begun;
-import dev.catamaran.server.boot.SettingSources.Raw;
-import dev.catamaran.server.boot.SettingsReader.Reading;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.SelfFacts;
+import dev.catamaran.server.member.lookup.AddressServer;
 import dev.catamaran.server.member.lookup.ListFile;
+import dev.catamaran.server.settings.ServerSettings;
+import dev.catamaran.server.settings.SettingKey;
+import dev.catamaran.server.settings.SettingSources.Raw;
+import dev.catamaran.server.settings.SettingsReader;
+import dev.catamaran.server.settings.SettingsReader.Reading;
+import dev.catamaran.server.startup.ConfigGroupCheck;
+import dev.catamaran.server.startup.StartChecks;
+import dev.catamaran.server.startup.StartRefusal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -123,7 +130,7 @@ public final class CatamaranServer implements Callable<Integer> {
         if (settings.isEmpty()) {
             return new Begun.Failed(USAGE);
         }
-        Optional<Refusal> noMajority = ConfigGroupCheck.run(settings.get());
+        Optional<StartRefusal> noMajority = ConfigGroupCheck.run(settings.get());
         if (noMajority.isPresent()) {
             return new Begun.Failed(refuse(noMajority.get()));
         }
@@ -180,14 +187,14 @@ public final class CatamaranServer implements Callable<Integer> {
             return 0;
         } catch (IOException e) {
             return refuse(
-                    new Refusal(
+                    new StartRefusal(
                             "cannot listen: " + e.getMessage(),
                             settings.self(),
                             "stop the process that does, or choose another --address"));
         }
     }
 
-    private int refuse(Refusal refusal) {
+    private int refuse(StartRefusal refusal) {
         err().println(refusal.text());
         err().flush();
         return REFUSED;

@@ -3,11 +3,11 @@ package dev.catamaran.server.boot;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.legacyraft.core.Position;
+import dev.catamaran.server.disk.DurableFile;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.stack.jraft.NewGroups;
 import dev.catamaran.server.stack.jraft.NewGroups.Stage;
 import dev.catamaran.server.stack.legacy.LegacyStack;
-import dev.catamaran.server.transition.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -19,6 +19,7 @@ import dev.catamaran.server.naming.LocalSwitches;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.ops.ClusterSwitches;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.stack.legacy.LegacySettings;

@@ -26,7 +26,9 @@ import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.meter.Meter;
 import dev.catamaran.server.meter.Metric;
 import dev.catamaran.server.naming.PersistentRegistry;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.JRaftServer;
+import dev.catamaran.server.startup.StartChecks;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.HomeCluster;
 import java.net.UnknownHostException;
@@ -55,7 +57,7 @@ class LeaseBeans {
     @Bean
     LeaseIo leaseIo(ServerSettings settings, HomeCluster cluster, Clockwork clockwork)
             throws UnknownHostException {
-        HttpMemberClient client = MemberBeans.client(settings, cluster);
+        HttpMemberClient client = settings.memberClient(cluster);
         client.start();
         return new LeaseIo(clockwork.thread("leases"), client);
     }

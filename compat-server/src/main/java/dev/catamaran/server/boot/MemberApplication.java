@@ -1,5 +1,7 @@
 package dev.catamaran.server.boot;
 
+import dev.catamaran.server.settings.ServerSettings;
+import dev.catamaran.server.startup.StartChecks;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

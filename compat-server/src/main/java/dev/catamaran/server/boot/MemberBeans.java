@@ -1,6 +1,5 @@
 package dev.catamaran.server.boot;
 
-import dev.catamaran.server.boot.ServerSettings.Identity;
 import dev.catamaran.server.grpc.ConnectionBalancer;
 import dev.catamaran.server.grpc.ServerRequestHandler;
 import dev.catamaran.server.lease.distro.GrpcDistroImporter;
@@ -19,8 +18,10 @@ import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.Strangers;
+import dev.catamaran.server.member.lookup.CachedList;
 import dev.catamaran.server.ops.Readiness;
 import dev.catamaran.server.rpc.RpcPort;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.transition.HomeCluster;
@@ -29,15 +30,12 @@ import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionView;
 import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.web.cluster.ClusterController.LookupSwitch;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -64,27 +62,12 @@ class MemberBeans {
     @Bean
     HttpMemberClient memberClient(ServerSettings settings, HomeCluster cluster)
             throws UnknownHostException {
-        return client(settings, cluster);
+        return settings.memberClient(cluster);
     }
 
     @Bean
     HomeCluster homeCluster(ServerSettings settings) {
         return new HomeCluster(new StateFile(settings.home(), settings.self()));
-    }
-
-    /** A client that others take for this member's; the caller starts and closes it. */
-    static HttpMemberClient client(ServerSettings settings, Supplier<String> cluster)
-            throws UnknownHostException {
-        Map<String, String> headers = new HashMap<>(identity(settings));
-        // real servers send their version; a name that is none says nothing (legacy-raft 6.1)
-        headers.put("Nacos-Server", "catamaran-" + SelfFacts.VERSION);
-        return new HttpMemberClient(InetAddress.getByName(settings.ip()), headers, cluster);
-    }
-
-    static Map<String, String> identity(ServerSettings settings) {
-        return settings.identity()
-                .map((Identity identity) -> Map.of(identity.key(), identity.value()))
-                .orElse(Map.of());
     }
 
     @Bean
@@ -109,7 +92,7 @@ class MemberBeans {
             Strangers strangers,
             HttpMemberClient client) {
         BelongingLook look = new BelongingLook(client);
-        list.onChange(now -> RememberedList.keepNow(settings.home(), now.listed()));
+        list.onChange(now -> CachedList.keepNow(settings.home(), now.listed()));
         return new ListWatch(
                 settings.listSource()
                         .map(
@@ -237,7 +220,8 @@ class MemberBeans {
             MemberRoster roster,
             GrpcDistroImporter distro,
             ConnectionBalancer balancer) {
-        return new RpcPort(new ServerRequestHandler(roster, identity(settings), distro, balancer));
+        return new RpcPort(
+                new ServerRequestHandler(roster, settings.identityHeaders(), distro, balancer));
     }
 
     @Bean
@@ -248,7 +232,7 @@ class MemberBeans {
 
     @Bean
     PeerConnections peerConnections(ServerSettings settings, MemberList list) {
-        PeerConnections peers = new PeerConnections(identity(settings));
+        PeerConnections peers = new PeerConnections(settings.identityHeaders());
         list.onChange(now -> peers.retain(now.listed()));
         return peers;
     }

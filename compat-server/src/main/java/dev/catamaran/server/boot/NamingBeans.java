@@ -24,6 +24,7 @@ import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.naming.StackRegistry;
 import dev.catamaran.server.rpc.RpcPort;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.time.Steady;

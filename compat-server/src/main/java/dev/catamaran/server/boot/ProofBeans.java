@@ -19,7 +19,9 @@ import dev.catamaran.server.proof.CopyDesk;
 import dev.catamaran.server.proof.ProofMeter;
 import dev.catamaran.server.proof.Rounds;
 import dev.catamaran.server.proof.WayBackCheck;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.legacy.LegacyStack;
+import dev.catamaran.server.startup.RollbackCheck;
 import dev.catamaran.server.transition.AuditTrail;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionWatch;
@@ -82,7 +84,7 @@ class ProofBeans {
         return new WayBackCheck(
                 watch,
                 requireNonNull(stacks.byId().get(Stack.JRAFT), "no such stack"),
-                new ReturnCheck(settings.home()),
+                new RollbackCheck(settings.home()),
                 System::currentTimeMillis);
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

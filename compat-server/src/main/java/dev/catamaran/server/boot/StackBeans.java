@@ -12,6 +12,7 @@ import dev.catamaran.server.meter.StackMeter;
 import dev.catamaran.server.mirror.Mirror;
 import dev.catamaran.server.ops.QuarantineWatch;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.GroupCommands;
 import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.stack.jraft.JRaftSettings;
@@ -19,6 +20,7 @@ import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.stack.legacy.RulesKeeper;
 import dev.catamaran.server.stack.legacy.SharedMark;
 import dev.catamaran.server.stack.legacy.SwitchDesk;
+import dev.catamaran.server.startup.StartRefusal;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.time.Steady;
 import dev.catamaran.server.transition.HomeCluster;
@@ -302,7 +304,7 @@ class StackBeans {
 
         private StartFailure failure(IOException failure, String directory) {
             return new StartFailure(
-                    new Refusal(
+                    new StartRefusal(
                             String.valueOf(failure.getMessage()),
                             settings.home().resolve(directory).toString(),
                             "free the port or repair what the message names; logs/catamaran.log"

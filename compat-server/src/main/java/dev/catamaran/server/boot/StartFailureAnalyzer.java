@@ -1,5 +1,6 @@
 package dev.catamaran.server.boot;
 
+import dev.catamaran.server.startup.StartRefusal;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -8,7 +9,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<StartFailure> {
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, StartFailure cause) {
-        Refusal refusal = cause.refusal();
+        StartRefusal refusal = cause.refusal();
         return new FailureAnalysis(
                 refusal.what() + " (" + refusal.where() + ")", refusal.todo(), cause);
     }

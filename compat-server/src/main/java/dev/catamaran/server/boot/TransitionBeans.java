@@ -2,10 +2,7 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.judgement.Judge;
 import dev.catamaran.judgement.JudgeSettings;
-import dev.catamaran.judgement.JudgeSettings.DowngradePolicy;
-import dev.catamaran.judgement.JudgeSettings.UpgradePolicy;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
-import dev.catamaran.server.boot.ServerSettings.Identity;
 import dev.catamaran.server.client.PushService;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.member.HttpMemberClient;
@@ -19,13 +16,16 @@ import dev.catamaran.server.naming.HandOverCheck;
 import dev.catamaran.server.ops.AuditDesk;
 import dev.catamaran.server.ops.DeleteConfirmation;
 import dev.catamaran.server.ops.FinalizeSwitch;
-import dev.catamaran.server.ops.IdentityKind;
 import dev.catamaran.server.ops.Leadership;
 import dev.catamaran.server.ops.Preflight;
 import dev.catamaran.server.ops.QuarantineWatch;
 import dev.catamaran.server.ops.StatusReport;
 import dev.catamaran.server.ops.UpgradeMetrics;
 import dev.catamaran.server.proof.CopiesCheck;
+import dev.catamaran.server.settings.IdentityKind;
+import dev.catamaran.server.settings.ServerSettings;
+import dev.catamaran.server.settings.ServerSettings.Identity;
+import dev.catamaran.server.startup.StartChecks;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.AgreedSettings;
 import dev.catamaran.server.transition.AuditTrail;
@@ -43,7 +43,6 @@ import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.transition.Witnesses;
 import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
-import java.util.Locale;
 import java.util.concurrent.ScheduledExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -107,27 +106,12 @@ class TransitionBeans {
 
     @Bean
     AgreedSettings agreedSettings(ServerSettings settings, MemberRoster roster) {
-        JudgeSettings all = configured(settings);
+        JudgeSettings all = settings.judgeSettings();
         JudgeSettings byOrder = all.byOrderOnly();
         return () ->
                 roster.agreement().otherPolicies().isEmpty() && roster.otherPlans().isEmpty()
                         ? all
                         : byOrder;
-    }
-
-    /** What the judge would go by if all members were told the same. */
-    static JudgeSettings configured(ServerSettings settings) {
-        JudgeSettings judged =
-                JudgeSettings.DEFAULTS
-                        .withTimes(
-                                settings.reportInterval().toMillis(),
-                                settings.fenceLimit().toMillis())
-                        .withPolicies(
-                                UpgradePolicy.valueOf(
-                                        settings.upgradePolicy().toUpperCase(Locale.ROOT)),
-                                DowngradePolicy.valueOf(
-                                        settings.downgradePolicy().toUpperCase(Locale.ROOT)));
-        return settings.targetVersion().map(judged::withTargetVersion).orElse(judged);
     }
 
     @Bean

@@ -1,13 +1,14 @@
 package dev.catamaran.server.boot;
 
-import dev.catamaran.server.member.MemberFilter;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.legacy.RulesKeeper;
 import dev.catamaran.server.transition.HomeCluster;
 import dev.catamaran.server.web.BodyLimitFilter;
+import dev.catamaran.server.web.MemberFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
 import dev.catamaran.server.web.TrafficFilter;
 import dev.catamaran.server.web.cluster.StackTables;
@@ -36,7 +37,7 @@ class WebBeans {
                 new MemberFilter(
                         list.get(),
                         now -> settings.legacy(now).members(),
-                        MemberBeans.identity(settings),
+                        settings.identityHeaders(),
                         cluster);
         list.onChange(filter::admit);
         FilterRegistrationBean<MemberFilter> bean = new FilterRegistrationBean<>(filter);

@@ -1,4 +1,4 @@
-/** Application, configuration, typed properties, failure messages. The only place with beans. */
+/** The main class, the lifecycle of a member and its wiring. The only place with beans. */
 @NullMarked
 package dev.catamaran.server.boot;
 

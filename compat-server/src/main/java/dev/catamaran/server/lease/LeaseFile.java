@@ -1,6 +1,6 @@
 package dev.catamaran.server.lease;
 
-import dev.catamaran.server.transition.DurableFile;
+import dev.catamaran.server.disk.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

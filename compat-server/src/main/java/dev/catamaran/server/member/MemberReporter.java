@@ -30,6 +30,9 @@ public final class MemberReporter {
     /** Where real servers of 1.3 and later take reports. */
     public static final String PATH = "/nacos/v1/core/cluster/report";
 
+    /** Where Nacos servers before 1.3 take reports. */
+    public static final String STATUS_PATH = "/nacos/v1/ns/operator/server/status";
+
     /** Where they say what they are. */
     static final String SELF = "/nacos/v1/core/cluster/self";
 

@@ -8,6 +8,7 @@ import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.SameMember;
 import dev.catamaran.server.naming.HandOverCheck.Conflicts;
+import dev.catamaran.server.settings.IdentityKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

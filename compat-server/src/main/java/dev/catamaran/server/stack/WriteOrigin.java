@@ -2,6 +2,8 @@ package dev.catamaran.server.stack;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.stack.gate.TermFence;
+
 /**
  * On whose behalf a command is submitted, and what its sender knew.
  *

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.judgement.Fence;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.server.disk.DurableFile;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Clockwork;
 import java.io.IOException;

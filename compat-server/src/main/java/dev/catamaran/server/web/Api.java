@@ -28,19 +28,21 @@ public enum Api {
     /** A successful answer with a record, a collection or a JSON tree. */
     public ResponseEntity<String> data(Object value) {
         String json = Forms.JSON.writeValueAsString(value);
-        return this == V1 ? Answers.json(200, json) : Envelope.v2(json);
+        return this == V1 ? Responses.json(200, json) : Envelope.v2(json);
     }
 
     public ResponseEntity<String> written(WriteResult result) {
         if (this == V1) {
-            return Answers.written(result);
+            return Responses.written(result);
         }
         if (result instanceof WriteResult.Done) {
             return data("ok");
         }
         return result instanceof WriteResult.Rejected
                 ? refused(BadRequest.illegal(result.because()))
-                : failed(result instanceof WriteResult.NotNow ? 503 : 500, Answers.failure(result));
+                : failed(
+                        result instanceof WriteResult.NotNow ? 503 : 500,
+                        Responses.failure(result));
     }
 
     public ResponseEntity<String> refused(BadRequest refusal) {
@@ -56,12 +58,12 @@ public enum Api {
     private ResponseEntity<String> error(int status, ErrorCode code, String text) {
         ResponseEntity<String> answer =
                 this == V1
-                        ? Answers.text(status, text)
+                        ? Responses.text(status, text)
                         : Envelope.v2Failed(status, code.number(), code.summary(), text);
         return status == 503
                 ? ResponseEntity.status(status)
                         .headers(answer.getHeaders())
-                        .header(HttpHeaders.RETRY_AFTER, Answers.RETRY_AFTER)
+                        .header(HttpHeaders.RETRY_AFTER, Responses.RETRY_AFTER)
                         .body(answer.getBody())
                 : answer;
     }

@@ -54,7 +54,7 @@ public final class WriteService {
     private final ScheduledExecutorService timer;
     private final Duration hold;
     private final Clockwork clockwork;
-    private final HaltWatch halts;
+    private final PauseDetector pauses;
     private final Queue<Held> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger held = new AtomicInteger();
 
@@ -81,7 +81,7 @@ public final class WriteService {
             ScheduledExecutorService timer,
             Duration hold,
             Clockwork clockwork) {
-        this(stacks, watch, timer, hold, clockwork, new HaltWatch(clockwork::nanoTime));
+        this(stacks, watch, timer, hold, clockwork, new PauseDetector(clockwork::nanoTime));
     }
 
     WriteService(
@@ -90,9 +90,9 @@ public final class WriteService {
             ScheduledExecutorService timer,
             Duration hold,
             Clockwork clockwork,
-            HaltWatch halts) {
+            PauseDetector pauses) {
         this.clockwork = requireNonNull(clockwork, "clockwork is null");
-        this.halts = requireNonNull(halts, "halts is null");
+        this.pauses = requireNonNull(pauses, "pauses is null");
         this.stacks = Map.copyOf(stacks);
         this.watch = requireNonNull(watch, "watch is null");
         this.timer = requireNonNull(timer, "timer is null");
@@ -101,13 +101,13 @@ public final class WriteService {
 
     /** Starts to listen for moves of the transition, which release held writes, and for halts. */
     public void start() {
-        halts.start(timer);
+        pauses.start(timer);
         watch.onChange(view -> timer.execute(this::wakeAll));
     }
 
     /** The refusal for a write that may have been sent before this process was halted. */
     public Optional<WriteResult> refusalAfterHalt() {
-        return halts.mayBeOld() ? Optional.of(HALTED) : Optional.empty();
+        return pauses.mayBeOld() ? Optional.of(HALTED) : Optional.empty();
     }
 
     /** Number of writes that wait now. */
@@ -122,7 +122,7 @@ public final class WriteService {
                     new WriteResult.Rejected(
                             "an ephemeral instance is a lease, and is kept in no stack"));
         }
-        if (halts.mayBeOld()) {
+        if (pauses.mayBeOld()) {
             return CompletableFuture.completedFuture(HALTED);
         }
         Held write = new Held(command, clockwork.nanoTime() + hold.toNanos());

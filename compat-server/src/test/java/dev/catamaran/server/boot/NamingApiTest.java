@@ -14,6 +14,7 @@ import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.RpcCaller;
 import dev.catamaran.server.rpc.RpcPort;
+import dev.catamaran.server.settings.ServerSettings;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,12 @@ package dev.catamaran.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.server.boot.SettingSources.Raw;
-import dev.catamaran.server.boot.SettingsReader.Reading;
+import dev.catamaran.server.settings.ServerSettings;
+import dev.catamaran.server.settings.SettingKey;
+import dev.catamaran.server.settings.SettingSources.Raw;
+import dev.catamaran.server.settings.SettingsReader;
+import dev.catamaran.server.settings.SettingsReader.Reading;
+import dev.catamaran.server.startup.StartChecks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -13,6 +13,7 @@ import dev.catamaran.server.member.MemberInfo.Kind;
 import dev.catamaran.server.member.MemberInfo.Reach;
 import dev.catamaran.server.member.MemberInfo.Said;
 import dev.catamaran.server.naming.HandOverCheck;
+import dev.catamaran.server.settings.IdentityKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

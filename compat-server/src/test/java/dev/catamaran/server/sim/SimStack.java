@@ -7,12 +7,12 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.sim.SimRegistry.Logged;
-import dev.catamaran.server.stack.Gatekeeper;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.StackStatus;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.stack.gate.EpochGate;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A stack as one member sees it. Its log is simulated; who may write is told by the real gate. */
-final class SimStack implements RegistryStack, Gatekeeper.Led {
+final class SimStack implements RegistryStack, EpochGate.Led {
 
     /** What callers of a leader wait, as in the server. */
     private static final Duration WRITE = Duration.ofSeconds(5);
@@ -32,7 +32,7 @@ final class SimStack implements RegistryStack, Gatekeeper.Led {
     private final SimRegistry registry;
     private final Network network;
     private final SimProcess process;
-    private final Gatekeeper gate;
+    private final EpochGate gate;
     private final Planted planted;
     private final List<Consumer<ServiceKey>> listeners = new ArrayList<>();
     private Optional<ServiceKey> unreadable = Optional.empty();
@@ -51,7 +51,7 @@ final class SimStack implements RegistryStack, Gatekeeper.Led {
         this.network = network;
         this.process = process;
         this.planted = planted;
-        this.gate = new Gatekeeper(registry.stack(), this, planted.watchOfLeaders(watch), process);
+        this.gate = new EpochGate(registry.stack(), this, planted.watchOfLeaders(watch), process);
         registry.raft().join(process, from, this::applied);
     }
 

@@ -79,18 +79,18 @@ class WriteServiceTest {
     @Test
     void whatWasSentDuringAHaltIsRefused() {
         AtomicLong now = new AtomicLong();
-        HaltWatch halts = new HaltWatch(now::get);
-        halts.beat();
+        PauseDetector pauses = new PauseDetector(now::get);
+        pauses.beat();
         Map<Stack, RegistryStack> stacks = Map.of(Stack.LEGACY, legacy, Stack.JRAFT, jraft);
         WriteService service =
                 new WriteService(
-                        stacks, watch, timer, Duration.ofSeconds(2), Clockwork.MACHINE, halts);
+                        stacks, watch, timer, Duration.ofSeconds(2), Clockwork.MACHINE, pauses);
         now.addAndGet(Duration.ofSeconds(20).toNanos());
 
         assertThat(write(service)).isInstanceOf(WriteResult.NotNow.class);
         assertThat(legacy.origins()).isEmpty();
-        now.addAndGet(HaltWatch.GRACE.toNanos());
-        halts.beat();
+        now.addAndGet(PauseDetector.GRACE.toNanos());
+        pauses.beat();
         assertThat(write(service)).isEqualTo(new WriteResult.Done());
     }
 

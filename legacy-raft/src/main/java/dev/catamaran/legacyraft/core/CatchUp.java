@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * A follower's way to its leader's version: what differs is fetched first and kept in memory, then
- * stored as one version. Changed only inside the {@link Draft} that copied it.
+ * stored as one version. Changed only inside the {@link StepContext} that copied it.
  */
 final class CatchUp {
 

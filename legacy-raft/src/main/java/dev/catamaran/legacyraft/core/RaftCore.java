@@ -38,55 +38,55 @@ public final class RaftCore {
 
     /** The next state and what there is to do. Same state and event, same step. */
     public static Step step(RaftState state, Event event) {
-        Draft draft = new Draft(state);
-        apply(draft, event);
-        return new Step(new RaftState(draft), draft.effects);
+        StepContext context = new StepContext(state);
+        apply(context, event);
+        return new Step(new RaftState(context), context.effects);
     }
 
-    private static void apply(Draft draft, Event event) {
+    private static void apply(StepContext context, Event event) {
         if (event instanceof Event.Ticked ticked) {
-            onTick(draft, ticked);
+            onTick(context, ticked);
         } else if (event instanceof Event.VoteAsked asked) {
-            Elections.onAsked(draft, asked);
+            VoteHandler.onAsked(context, asked);
         } else if (event instanceof Event.VoteAnswered answered) {
-            Elections.onAnswered(draft, answered);
+            VoteHandler.onAnswered(context, answered);
         } else if (event instanceof Event.BeatArrived arrived) {
-            Following.onBeat(draft, arrived);
+            FollowerHandler.onBeat(context, arrived);
         } else if (event instanceof Event.ProbeArrived arrived) {
-            Following.onProbe(draft, arrived);
+            FollowerHandler.onProbe(context, arrived);
         } else if (event instanceof Event.ProbeAnswered answered) {
-            Leading.onProbeAnswered(draft, answered);
+            LeaderHandler.onProbeAnswered(context, answered);
         } else if (event instanceof Event.CommitArrived arrived) {
-            Following.onCommit(draft, arrived);
+            FollowerHandler.onCommit(context, arrived);
         } else if (event instanceof Event.Fetched fetched) {
-            Catching.onFetched(draft, fetched);
+            CatchUpHandler.onFetched(context, fetched);
         } else if (event instanceof Event.FetchFailed failed) {
-            Catching.onFetchFailed(draft, failed);
+            CatchUpHandler.onFetchFailed(context, failed);
         } else if (event instanceof Event.EpochApplied applied) {
-            draft.epoch = Math.max(draft.epoch, applied.epoch());
-            Leading.onEpoch(draft);
+            context.epoch = Math.max(context.epoch, applied.epoch());
+            LeaderHandler.onEpoch(context);
         } else {
-            applyToLeader(draft, event);
+            applyToLeader(context, event);
         }
     }
 
-    private static void applyToLeader(Draft draft, Event event) {
+    private static void applyToLeader(StepContext context, Event event) {
         if (event instanceof Event.BeatAnswered answered) {
-            Leading.onBeatAnswered(draft, answered);
+            LeaderHandler.onBeatAnswered(context, answered);
         } else if (event instanceof Event.BeatFailed failed) {
-            Leading.onBeatFailed(draft, failed);
+            LeaderHandler.onBeatFailed(context, failed);
         } else if (event instanceof Event.BeatRefused refused) {
-            Leading.onBeatRefused(draft, refused);
+            LeaderHandler.onBeatRefused(context, refused);
         } else if (event instanceof Event.CommitAnswered answered) {
-            Leading.onCommitAnswered(draft, answered);
+            LeaderHandler.onCommitAnswered(context, answered);
         } else if (event instanceof Event.CommitFailed failed) {
-            Leading.onCommitFailed(draft, failed);
+            LeaderHandler.onCommitFailed(context, failed);
         } else if (event instanceof Event.InventoryComes comes) {
-            Gathering.onComes(draft, comes);
+            LeaderRecovery.onComes(context, comes);
         } else if (event instanceof Event.InventoryArrived arrived) {
-            Gathering.onArrived(draft, arrived);
+            LeaderRecovery.onArrived(context, arrived);
         } else if (event instanceof Event.ServicesTold told) {
-            Gathering.onTold(draft, told);
+            LeaderRecovery.onTold(context, told);
         } else if (event instanceof Event.InventoryFailed
                 || event instanceof Event.MembersChanged
                 || event instanceof Event.StoreRead
@@ -94,27 +94,27 @@ public final class RaftCore {
             // asked again by the clock; or of the raft that real servers share
             return;
         } else if (event instanceof Event.ChangeWanted wanted) {
-            Wishes.onChange(draft, wanted);
+            ProposalHandler.onChange(context, wanted);
         } else if (event instanceof Event.ConfirmWanted wanted) {
-            Wishes.onConfirm(draft, wanted);
+            ProposalHandler.onConfirm(context, wanted);
         } else if (event instanceof Event.LeadershipGivenUp given) {
-            Leading.giveUp(draft, given.because());
+            LeaderHandler.giveUp(context, given.because());
         } else {
             throw new AssertionError("no rule for " + event);
         }
     }
 
-    private static void onTick(Draft draft, Event.Ticked ticked) {
-        draft.nowMs += ticked.elapsedMs();
-        draft.random ^= ticked.random();
-        if (draft.leads()) {
-            Leading.onTick(draft, ticked.elapsedMs());
+    private static void onTick(StepContext context, Event.Ticked ticked) {
+        context.nowMs += ticked.elapsedMs();
+        context.random ^= ticked.random();
+        if (context.leads()) {
+            LeaderHandler.onTick(context, ticked.elapsedMs());
             return;
         }
-        Catching.onTick(draft);
-        draft.leaderDueMs -= ticked.elapsedMs();
-        if (draft.leaderDueMs <= 0) {
-            Elections.campaign(draft);
+        CatchUpHandler.onTick(context);
+        context.leaderDueMs -= ticked.elapsedMs();
+        if (context.leaderDueMs <= 0) {
+            VoteHandler.campaign(context);
         }
     }
 }

@@ -25,31 +25,31 @@ public final class RaftState implements MemberState {
     final Set<String> votes;
     final SortedMap<String, RaftPeer> seen;
     final long fetchIds;
-    final @Nullable Leadership leadership;
+    final @Nullable LeaderState leadership;
     final @Nullable CatchUp catchUp;
 
-    RaftState(Draft draft) {
-        settings = draft.settings;
-        held = draft.held;
-        epoch = draft.epoch;
-        role = draft.role;
-        leader = draft.leader;
-        nowMs = draft.nowMs;
-        leaderDueMs = draft.leaderDueMs;
-        heartbeatDueMs = draft.heartbeatDueMs;
-        random = draft.random;
-        votes = Set.copyOf(draft.votes);
-        seen = Collections.unmodifiableSortedMap(draft.seen);
-        fetchIds = draft.fetchIds;
-        leadership = draft.leadership;
-        catchUp = draft.catchUp;
+    RaftState(StepContext context) {
+        settings = context.settings;
+        held = context.held;
+        epoch = context.epoch;
+        role = context.role;
+        leader = context.leader;
+        nowMs = context.nowMs;
+        leaderDueMs = context.leaderDueMs;
+        heartbeatDueMs = context.heartbeatDueMs;
+        random = context.random;
+        votes = Set.copyOf(context.votes);
+        seen = Collections.unmodifiableSortedMap(context.seen);
+        fetchIds = context.fetchIds;
+        leadership = context.leadership;
+        catchUp = context.catchUp;
     }
 
     /** A member that has just started with what it holds on disk. */
     public static RaftState start(CoreSettings settings, Held held, long epoch, long random) {
         requireNonNull(settings, "settings is null");
         requireNonNull(held, "held is null");
-        return new RaftState(new Draft(settings, held, epoch, random));
+        return new RaftState(new StepContext(settings, held, epoch, random));
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class RaftState implements MemberState {
 
     @Override
     public boolean isServing() {
-        return leadership != null && leadership.stage == Leadership.Stage.SERVING;
+        return leadership != null && leadership.stage == LeaderState.Stage.SERVING;
     }
 
     @Override

@@ -22,26 +22,26 @@ final class Rounds {
      * The round that is due by the clock. A follower to which changes are on their way would take
      * the keys for a reason to fetch those very changes.
      */
-    static void ofBeats(Draft draft, Leadership leadership) {
+    static void ofBeats(StepContext context, LeaderState leadership) {
         leadership.round++;
-        draft.heartbeatDueMs = draft.settings.beatIntervalMs();
-        for (Leadership.Follower follower : leadership.followers.values()) {
-            if (follower.inFlight.isPresent() || isSpared(draft, follower)) {
-                sendProbe(draft, leadership, follower);
+        context.heartbeatDueMs = context.settings.beatIntervalMs();
+        for (LeaderState.Follower follower : leadership.followers.values()) {
+            if (follower.inFlight.isPresent() || isSpared(context, follower)) {
+                sendProbe(context, leadership, follower);
             } else {
-                sendBeat(draft, leadership, follower);
+                sendBeat(context, leadership, follower);
             }
         }
     }
 
     /** Many keys cost both sides much, and tell nothing to one that is at the same position. */
-    private static boolean isSpared(Draft draft, Leadership.Follower follower) {
-        long spared = Math.min(MOST_ROUNDS - 1, draft.held.datums().size() / KEYS_PER_ROUND);
-        long sinceBeatMs = draft.nowMs - follower.lastBeatMs;
-        long intervalMs = draft.settings.beatIntervalMs();
+    private static boolean isSpared(StepContext context, LeaderState.Follower follower) {
+        long spared = Math.min(MOST_ROUNDS - 1, context.held.datums().size() / KEYS_PER_ROUND);
+        long sinceBeatMs = context.nowMs - follower.lastBeatMs;
+        long intervalMs = context.settings.beatIntervalMs();
         return spared > 0
-                && Leading.caughtUp(draft, follower)
-                && draft.nowMs < follower.trustedUntilMs
+                && LeaderHandler.caughtUp(context, follower)
+                && context.nowMs < follower.trustedUntilMs
                 && sinceBeatMs < spared * intervalMs + intervalMs / 2;
     }
 
@@ -49,26 +49,28 @@ final class Rounds {
      * A round that somebody waits for: each barrier and each write that changes nothing has one, so
      * it must not cost more with more keys. Followers that lag get their beats by the clock.
      */
-    static void ofProbes(Draft draft, Leadership leadership) {
+    static void ofProbes(StepContext context, LeaderState leadership) {
         leadership.round++;
-        leadership.followers.values().forEach(follower -> sendProbe(draft, leadership, follower));
+        leadership.followers.values().forEach(follower -> sendProbe(context, leadership, follower));
     }
 
     private static void sendProbe(
-            Draft draft, Leadership leadership, Leadership.Follower follower) {
-        draft.emit(new Effect.SendProbe(follower.member, leadership.round, draft.self()));
+            StepContext context, LeaderState leadership, LeaderState.Follower follower) {
+        context.emit(new Effect.SendProbe(follower.member, leadership.round, context.self()));
     }
 
-    static void sendBeat(Draft draft, Leadership leadership, Leadership.Follower follower) {
-        follower.lastBeatMs = draft.nowMs;
-        follower.offered = Optional.of(draft.held);
-        follower.nextBeatMs = draft.nowMs + draft.settings.beatIntervalMs();
-        draft.emit(new Effect.SendBeat(follower.member, leadership.round, beat(draft, leadership)));
+    static void sendBeat(
+            StepContext context, LeaderState leadership, LeaderState.Follower follower) {
+        follower.lastBeatMs = context.nowMs;
+        follower.offered = Optional.of(context.held);
+        follower.nextBeatMs = context.nowMs + context.settings.beatIntervalMs();
+        context.emit(
+                new Effect.SendBeat(follower.member, leadership.round, beat(context, leadership)));
     }
 
     /** The same beat for everybody at the same version: its list of keys may be long. */
-    private static Beat beat(Draft draft, Leadership leadership) {
-        RaftPeer self = draft.self();
+    private static Beat beat(StepContext context, LeaderState leadership) {
+        RaftPeer self = context.self();
         Beat last = leadership.lastBeat;
         if (last != null && last.peer().equals(self)) {
             return last;
@@ -76,11 +78,11 @@ final class Rounds {
         List<Beat.Item> items;
         if (last != null && last.peer().pledge().equals(self.pledge())) {
             items = last.items();
-        } else if (leadership.stage == Leadership.Stage.GATHERING) {
+        } else if (leadership.stage == LeaderState.Stage.GATHERING) {
             items = List.of();
         } else {
-            items = new ArrayList<>(draft.held.datums().size());
-            for (Datum datum : draft.held.datums().values()) {
+            items = new ArrayList<>(context.held.datums().size());
+            for (Datum datum : context.held.datums().values()) {
                 items.add(new Beat.Item(datum.key(), datum.timestamp(), datum.position()));
             }
         }

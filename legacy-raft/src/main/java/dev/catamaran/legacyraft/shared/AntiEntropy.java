@@ -28,11 +28,11 @@ final class AntiEntropy {
     private AntiEntropy() {}
 
     /** Asks a real leader for the slice whose turn it is. */
-    static void onBeat(Work work, Beat beat) {
-        if (work.heldBack != null || work.asking(Work.Purpose.VERIFY)) {
+    static void onBeat(StepContext context, Beat beat) {
+        if (context.heldBack != null || context.asking(StepContext.Purpose.VERIFY)) {
             return;
         }
-        long turn = ++work.verifiedBeats - FIRST_BEAT;
+        long turn = ++context.verifiedBeats - FIRST_BEAT;
         if (turn < 0) {
             return;
         }
@@ -41,10 +41,10 @@ final class AntiEntropy {
         List<String> keys =
                 beat.items().stream()
                         .filter(item -> Math.floorMod(item.key().hashCode() - turn, slices) == 0)
-                        .filter(item -> held(work, item.key(), item.timestamp()).isPresent())
+                        .filter(item -> held(context, item.key(), item.timestamp()).isPresent())
                         .map(Beat.Item::key)
                         .toList();
-        Fetches.inBatches(work, beat.peer().ip(), keys, Work.Purpose.VERIFY);
+        Fetches.inBatches(context, beat.peer().ip(), keys, StepContext.Purpose.VERIFY);
     }
 
     /** A power of two, so that a key stays in its slice while others come and go. */
@@ -53,20 +53,20 @@ final class AntiEntropy {
     }
 
     /** Where the leader has another value, the majority says which one counts. */
-    static void answered(Work work, List<Datum> datums) {
+    static void answered(StepContext context, List<Datum> datums) {
         List<String> differing =
                 datums.stream()
                         .filter(
                                 theirs ->
-                                        held(work, theirs.key(), theirs.timestamp())
+                                        held(context, theirs.key(), theirs.timestamp())
                                                 .filter(own -> Contents.differ(own, theirs))
                                                 .isPresent())
                         .map(Datum::key)
                         .toList();
-        Outvoted.doubt(work, differing);
+        Outvoted.doubt(context, differing);
     }
 
-    private static Optional<Datum> held(Work work, String key, long timestamp) {
-        return work.held.datums().get(key).filter(own -> own.timestamp() == timestamp);
+    private static Optional<Datum> held(StepContext context, String key, long timestamp) {
+        return context.held.datums().get(key).filter(own -> own.timestamp() == timestamp);
     }
 }

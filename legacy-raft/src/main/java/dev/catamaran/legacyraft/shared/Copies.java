@@ -42,8 +42,9 @@ final class Copies {
     /**
      * Real servers that must have a change before it is done: those that answer, and its sender.
      */
-    static Set<String> awaited(Work work, Lead lead, Set<String> senders) {
-        Set<String> copies = new HashSet<>(Ruling.realFollowers(work, lead, lively(work)));
+    static Set<String> awaited(StepContext context, LeaderState lead, Set<String> senders) {
+        Set<String> copies =
+                new HashSet<>(LeaderHandler.realFollowers(context, lead, lively(context)));
         if (senders.stream().noneMatch(copies::contains)) {
             copies.addAll(senders);
         }
@@ -51,12 +52,12 @@ final class Copies {
     }
 
     /** Who has answered neither of the last two beats is not counted on. */
-    static long lively(Work work) {
-        return 2 * work.core().beatIntervalMs() + 1_000;
+    static long lively(StepContext context) {
+        return 2 * context.core().beatIntervalMs() + 1_000;
     }
 
     /** Notes who is there, whatever it said. */
-    static void hear(Work work, Lead lead, Event event) {
+    static void hear(StepContext context, LeaderState lead, Event event) {
         Optional<String> member = Optional.empty();
         if (event instanceof Event.BeatAnswered answered) {
             member = Optional.of(answered.member());
@@ -67,19 +68,20 @@ final class Copies {
         } else if (event instanceof Event.VoteAsked asked) {
             member = Optional.of(asked.candidate().ip());
         }
-        member.ifPresent(heard -> lead.heardMs.put(heard, work.nowMs));
+        member.ifPresent(heard -> lead.heardMs.put(heard, context.nowMs));
     }
 
     /** Why a change that one of these sent is not taken; empty if it may be. */
-    static Optional<String> refusal(Work work, Lead lead, Set<String> senders, String key) {
+    static Optional<String> refusal(
+            StepContext context, LeaderState lead, Set<String> senders, String key) {
         Set<String> there =
                 senders.stream()
-                        .filter(sender -> isThere(work, lead, sender))
+                        .filter(sender -> isThere(context, lead, sender))
                         .collect(Collectors.toUnmodifiableSet());
         return (there.isEmpty() ? senders : there)
                 .stream()
-                        .filter(sender -> Ruling.mayBeReal(work, sender))
-                        .filter(sender -> !isCurrent(work, lead, sender, key))
+                        .filter(sender -> LeaderHandler.mayBeReal(context, sender))
+                        .filter(sender -> !isCurrent(context, lead, sender, key))
                         .findFirst()
                         .map(Copies::wouldTakeBack);
     }
@@ -87,11 +89,15 @@ final class Copies {
     /**
      * Why a list is not taken that was made before a change which is still under way reached it.
      */
-    static Optional<String> crossing(Work work, Lead lead, Set<String> senders, String key) {
+    static Optional<String> crossing(
+            StepContext context, LeaderState lead, Set<String> senders, String key) {
         return lead.ops.values().stream()
                 .filter(op -> op.key().equals(key))
                 .flatMap(op -> senders.stream().filter(sender -> !op.acks().contains(sender)))
-                .filter(sender -> Ruling.mayBeReal(work, sender) && isThere(work, lead, sender))
+                .filter(
+                        sender ->
+                                LeaderHandler.mayBeReal(context, sender)
+                                        && isThere(context, lead, sender))
                 .findFirst()
                 .map(Copies::wouldTakeBack);
     }
@@ -103,42 +109,47 @@ final class Copies {
     }
 
     /** A server that knows this leader was heard of late, or hears its first beat just now. */
-    private static boolean isThere(Work work, Lead lead, String member) {
+    private static boolean isThere(StepContext context, LeaderState lead, String member) {
         long heardMs = lead.heardMs.getOrDefault(member, Long.MIN_VALUE / 2);
-        return work.nowMs - heardMs < lively(work) || lead.mayBeat(member);
+        return context.nowMs - heardMs < lively(context) || lead.mayBeat(member);
     }
 
-    private static boolean isCurrent(Work work, Lead lead, String member, String key) {
-        return lead.gathered.contains(member) && untilMs(lead, member, key) <= work.nowMs;
+    private static boolean isCurrent(
+            StepContext context, LeaderState lead, String member, String key) {
+        return lead.gathered.contains(member) && untilMs(lead, member, key) <= context.nowMs;
     }
 
-    private static long untilMs(Lead lead, String member, String key) {
+    private static long untilMs(LeaderState lead, String member, String key) {
         return lead.behind.getOrDefault(member, KeyMap.empty()).get(key).orElse(Long.MIN_VALUE);
     }
 
     /** These keys have a new version here that no real server has yet. */
-    static void changed(Work work, Lead lead, Collection<String> keys) {
-        for (String member : work.others()) {
-            if (Ruling.mayBeReal(work, member)) {
-                keys.forEach(key -> set(lead, member, key, BEHIND + work.nowMs));
+    static void changed(StepContext context, LeaderState lead, Collection<String> keys) {
+        for (String member : context.others()) {
+            if (LeaderHandler.mayBeReal(context, member)) {
+                keys.forEach(key -> set(lead, member, key, BEHIND + context.nowMs));
             }
         }
     }
 
     /** A change goes to others; earlier ones of its key may still be under way. */
-    static void sent(Work work, Lead lead, String key) {
+    static void sent(StepContext context, LeaderState lead, String key) {
         lead.unanswered.replaceAll(
                 (number, one) ->
-                        one.key().equals(key) ? new Lead.Sent(key, one.waiting(), true) : one);
-        lead.unanswered.put(lead.numbers, new Lead.Sent(key, Set.copyOf(work.others()), false));
+                        one.key().equals(key)
+                                ? new LeaderState.Sent(key, one.waiting(), true)
+                                : one);
+        lead.unanswered.put(
+                lead.numbers, new LeaderState.Sent(key, Set.copyOf(context.others()), false));
     }
 
     /**
      * A member has answered a change. A real server takes one that comes late over a newer one
      * (spec: legacy-raft 9.1 D5), and then has an older list than it had.
      */
-    static void answered(Work work, Lead lead, String member, long number, boolean taken) {
-        Lead.Sent sent = lead.unanswered.get(number);
+    static void answered(
+            StepContext context, LeaderState lead, String member, long number, boolean taken) {
+        LeaderState.Sent sent = lead.unanswered.get(number);
         if (sent == null) {
             return;
         }
@@ -147,24 +158,29 @@ final class Copies {
         if (waiting.isEmpty()) {
             lead.unanswered.remove(number);
         } else {
-            lead.unanswered.put(number, new Lead.Sent(sent.key(), waiting, sent.overtaken()));
+            lead.unanswered.put(
+                    number, new LeaderState.Sent(sent.key(), waiting, sent.overtaken()));
         }
-        if (taken && sent.overtaken() && Ruling.mayBeReal(work, member)) {
-            set(lead, member, sent.key(), BEHIND + work.nowMs);
+        if (taken && sent.overtaken() && LeaderHandler.mayBeReal(context, member)) {
+            set(lead, member, sent.key(), BEHIND + context.nowMs);
         }
     }
 
     /** A change is over: some have it, some may not. */
-    static void settle(Work work, Lead lead, Lead.Op op) {
-        for (String member : work.others()) {
+    static void settle(StepContext context, LeaderState lead, LeaderState.Op op) {
+        for (String member : context.others()) {
             boolean has = op.acks().contains(member) && !op.copies().contains(member);
-            if (has && Ruling.mayBeReal(work, member) && !op.wish().senders().contains(member)) {
+            if (has
+                    && LeaderHandler.mayBeReal(context, member)
+                    && !op.wish().senders().contains(member)) {
                 // a list that it made a moment before may still be under way
-                keys(op.change()).forEach(key -> set(lead, member, key, work.nowMs + CROSSING_MS));
+                keys(op.change())
+                        .forEach(key -> set(lead, member, key, context.nowMs + CROSSING_MS));
             } else if (has) {
-                keys(op.change()).forEach(key -> catchUp(work, lead, member, key, work.nowMs + 1));
-            } else if (Ruling.mayBeReal(work, member)) {
-                keys(op.change()).forEach(key -> set(lead, member, key, BEHIND + work.nowMs));
+                keys(op.change())
+                        .forEach(key -> catchUp(context, lead, member, key, context.nowMs + 1));
+            } else if (LeaderHandler.mayBeReal(context, member)) {
+                keys(op.change()).forEach(key -> set(lead, member, key, BEHIND + context.nowMs));
             }
         }
     }
@@ -178,21 +194,23 @@ final class Copies {
         return keys;
     }
 
-    private static void set(Lead lead, String member, String key, long untilMs) {
+    private static void set(LeaderState lead, String member, String key, long untilMs) {
         KeyMap<Long> keys = lead.behind.getOrDefault(member, KeyMap.empty());
         lead.behind.put(member, keys.with(key, untilMs));
     }
 
     /** A member had the last change of a key when it was asked for it, or sent an answer. */
-    private static void catchUp(Work work, Lead lead, String member, String key, long askedMs) {
+    private static void catchUp(
+            StepContext context, LeaderState lead, String member, String key, long askedMs) {
         long untilMs = untilMs(lead, member, key);
         if (untilMs >= BEHIND && askedMs > untilMs - BEHIND) {
-            set(lead, member, key, work.nowMs + UNDER_WAY_MS);
+            set(lead, member, key, context.nowMs + UNDER_WAY_MS);
         }
     }
 
     /** A member said what it holds of these keys. */
-    static void compare(Work work, Lead lead, Work.Asked answered, List<Datum> datums) {
+    static void compare(
+            StepContext context, LeaderState lead, StepContext.Asked answered, List<Datum> datums) {
         String member = answered.member();
         List<String> asked = answered.keys();
         long askedMs = answered.sinceMs();
@@ -200,26 +218,26 @@ final class Copies {
         datums.forEach(datum -> theirs.put(datum.key(), datum.timestamp()));
         boolean first = !lead.gathered.contains(member);
         for (String key : asked) {
-            long own = work.held.datums().get(key).map(Datum::timestamp).orElse(0L);
+            long own = context.held.datums().get(key).map(Datum::timestamp).orElse(0L);
             if (own == theirs.getOrDefault(key, 0L)) {
-                catchUp(work, lead, member, key, askedMs);
+                catchUp(context, lead, member, key, askedMs);
             } else if (first) {
                 // later answers may be older than what the member has taken since
-                set(lead, member, key, BEHIND + work.nowMs);
+                set(lead, member, key, BEHIND + context.nowMs);
             }
         }
     }
 
     /** Looks whether those that were behind have fetched what they lacked. */
-    static void lookAgain(Work work, Lead lead) {
-        for (String member : Ruling.realFollowers(work, lead, lively(work))) {
+    static void lookAgain(StepContext context, LeaderState lead) {
+        for (String member : LeaderHandler.realFollowers(context, lead, lively(context))) {
             List<String> keys = new ArrayList<>();
             KeyMap<Long> all = lead.behind.getOrDefault(member, KeyMap.empty());
             all.forEach(
                     (key, untilMs) -> {
                         if (untilMs >= BEHIND && keys.size() < MOST_COMPARED) {
                             keys.add(key);
-                        } else if (untilMs <= work.nowMs) {
+                        } else if (untilMs <= context.nowMs) {
                             lead.behind.computeIfPresent(member, (any, rest) -> rest.without(key));
                         }
                     });
@@ -227,7 +245,8 @@ final class Copies {
                     && lead.gathered.contains(member)
                     && !lead.awaited.containsKey(member)) {
                 lead.awaited.put(
-                        member, Fetches.inBatches(work, member, keys, Work.Purpose.GATHER));
+                        member,
+                        Fetches.inBatches(context, member, keys, StepContext.Purpose.GATHER));
             }
         }
     }

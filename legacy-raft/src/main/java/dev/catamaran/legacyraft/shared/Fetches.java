@@ -30,23 +30,28 @@ final class Fetches {
     private Fetches() {}
 
     /** Asks the leader for what is missing; gives back whether all of it was asked for. */
-    static boolean follow(Work work, String leader, List<String> missing) {
-        work.asked.values().removeIf(one -> work.nowMs - one.sinceMs() > FORGET_MS);
-        if (work.asking(Work.Purpose.FOLLOW)) {
+    static boolean follow(StepContext context, String leader, List<String> missing) {
+        context.asked.values().removeIf(one -> context.nowMs - one.sinceMs() > FORGET_MS);
+        if (context.asking(StepContext.Purpose.FOLLOW)) {
             return missing.isEmpty();
         }
         int most = Math.min(missing.size(), BATCH * MAX_BATCHES);
-        inBatches(work, leader, missing.subList(0, most), Work.Purpose.FOLLOW);
+        inBatches(context, leader, missing.subList(0, most), StepContext.Purpose.FOLLOW);
         return most == missing.size();
     }
 
     /** Asks; gives back in how many batches. */
-    static int inBatches(Work work, String member, List<String> keys, Work.Purpose purpose) {
-        return together(work, member, keys.stream().map(List::of).toList(), purpose);
+    static int inBatches(
+            StepContext context, String member, List<String> keys, StepContext.Purpose purpose) {
+        return together(context, member, keys.stream().map(List::of).toList(), purpose);
     }
 
     /** Asks for keys of which some are to come in one answer; gives back in how many batches. */
-    static int together(Work work, String member, List<List<String>> groups, Work.Purpose purpose) {
+    static int together(
+            StepContext context,
+            String member,
+            List<List<String>> groups,
+            StepContext.Purpose purpose) {
         int batches = 0;
         int length = 0;
         List<String> batch = new ArrayList<>();
@@ -54,7 +59,7 @@ final class Fetches {
             int more = group.stream().mapToInt(Fetches::lengthInUrl).sum();
             if (!batch.isEmpty()
                     && (batch.size() + group.size() > BATCH || length + more > MAX_URL)) {
-                work.fetch(member, batch, purpose);
+                context.fetch(member, batch, purpose);
                 batches++;
                 batch = new ArrayList<>();
                 length = 0;
@@ -63,7 +68,7 @@ final class Fetches {
             length += more;
         }
         if (!batch.isEmpty()) {
-            work.fetch(member, batch, purpose);
+            context.fetch(member, batch, purpose);
             batches++;
         }
         return batches;
@@ -80,8 +85,8 @@ final class Fetches {
         return plain + ESCAPED;
     }
 
-    static void onFetched(Work work, Event.Fetched fetched) {
-        Work.Asked asked = work.asked.remove(fetched.fetchId());
+    static void onFetched(StepContext context, Event.Fetched fetched) {
+        StepContext.Asked asked = context.asked.remove(fetched.fetchId());
         if (asked == null) {
             return;
         }
@@ -90,104 +95,107 @@ final class Fetches {
                         .filter(datum -> asked.keys().contains(datum.key()))
                         .toList();
         switch (asked.purpose()) {
-            case FOLLOW -> takeFromLeader(work, asked, datums);
+            case FOLLOW -> takeFromLeader(context, asked, datums);
             case CONFIRM -> {
-                if (work.leader.equals(Optional.of(asked.member()))) {
-                    Quarantine.answered(work, asked.keys(), datums);
+                if (context.leader.equals(Optional.of(asked.member()))) {
+                    Quarantine.answered(context, asked.keys(), datums);
                 }
             }
-            case GATHER -> takeFromVoter(work, asked, datums);
-            case VERIFY -> AntiEntropy.answered(work, datums);
-            case SWITCHES -> SwitchRepair.answered(work, datums);
-            case COMPARE -> Outvoted.answered(work, asked, datums);
+            case GATHER -> takeFromVoter(context, asked, datums);
+            case VERIFY -> AntiEntropy.answered(context, datums);
+            case SWITCHES -> SwitchRepair.answered(context, datums);
+            case COMPARE -> Outvoted.answered(context, asked, datums);
             case RENEW -> {
-                if (work.leader.equals(Optional.of(asked.member()))) {
-                    Outvoted.renewed(work, asked, datums);
+                if (context.leader.equals(Optional.of(asked.member()))) {
+                    Outvoted.renewed(context, asked, datums);
                 }
             }
         }
     }
 
-    static void onFailed(Work work, Event.FetchFailed failed) {
-        Work.Asked asked = work.asked.remove(failed.fetchId());
-        Lead lead = work.lead;
-        work.progress.stopsAwaiting();
-        if (asked != null && asked.purpose() == Work.Purpose.GATHER && lead != null) {
+    static void onFailed(StepContext context, Event.FetchFailed failed) {
+        StepContext.Asked asked = context.asked.remove(failed.fetchId());
+        LeaderState lead = context.lead;
+        context.progress.stopsAwaiting();
+        if (asked != null && asked.purpose() == StepContext.Purpose.GATHER && lead != null) {
             // asked again from the start when the voter is next looked at
             lead.awaited.remove(asked.member());
-            work.asked.values().removeIf(one -> one.member().equals(asked.member()));
+            context.asked.values().removeIf(one -> one.member().equals(asked.member()));
         }
     }
 
     /** Nothing verifies in 1.x that the sender still leads when its answer comes; here it must. */
-    private static void takeFromLeader(Work work, Work.Asked asked, List<Datum> datums) {
-        if (!work.leader.equals(Optional.of(asked.member()))) {
+    private static void takeFromLeader(
+            StepContext context, StepContext.Asked asked, List<Datum> datums) {
+        if (!context.leader.equals(Optional.of(asked.member()))) {
             return;
         }
         for (Datum datum : datums) {
-            long own = work.held.datums().get(datum.key()).map(Datum::timestamp).orElse(0L);
+            long own = context.held.datums().get(datum.key()).map(Datum::timestamp).orElse(0L);
             if (own >= datum.timestamp()) {
                 continue;
             }
-            if (own == 0 && work.touchedSince(datum.key(), asked.sinceMs())) {
+            if (own == 0 && context.touchedSince(datum.key(), asked.sinceMs())) {
                 // perhaps it was deleted meanwhile; the next beat says
-                work.progress.stopsAwaiting();
+                context.progress.stopsAwaiting();
                 continue;
             }
-            Heeding.take(work, datum, work.leaderTerm);
+            FollowerHandler.take(context, datum, context.leaderTerm);
         }
         if (datums.size() < asked.keys().size()) {
             // some were deleted since the beat; the next one says
-            work.progress.stopsAwaiting();
+            context.progress.stopsAwaiting();
         }
-        work.progress.fetched(asked.keys());
+        context.progress.fetched(asked.keys());
     }
 
-    private static void takeFromVoter(Work work, Work.Asked asked, List<Datum> datums) {
-        Lead lead = work.lead;
+    private static void takeFromVoter(
+            StepContext context, StepContext.Asked asked, List<Datum> datums) {
+        LeaderState lead = context.lead;
         if (lead == null) {
             return;
         }
         boolean first = !lead.gathered.contains(asked.member());
         if (lead.serving) {
-            datums.forEach(datum -> Ruling.level(work, lead, datum, first));
+            datums.forEach(datum -> LeaderHandler.level(context, lead, datum, first));
         } else {
-            Uniting.take(work, lead, asked, datums);
+            LeaderRecovery.take(context, lead, asked, datums);
         }
-        Copies.compare(work, lead, asked, datums);
+        Copies.compare(context, lead, asked, datums);
         int left = lead.awaited.merge(asked.member(), -1, Integer::sum);
         if (left <= 0) {
-            Ruling.gathered(work, lead, asked.member());
+            LeaderHandler.gathered(context, lead, asked.member());
         }
     }
 
     /** A member said which services it has, and ours also what was deleted. */
-    static void onTold(Work work, Event.ServicesTold told) {
-        work.told.put(
+    static void onTold(StepContext context, Event.ServicesTold told) {
+        context.told.put(
                 told.member(),
-                new Work.Told(
+                new StepContext.Told(
                         told.services().size() + told.ungrouped().size(),
                         told.whole(),
-                        work.nowMs));
-        Lead lead = work.lead;
+                        context.nowMs));
+        LeaderState lead = context.lead;
         if (lead == null) {
             return;
         }
-        if (!lead.serving && !work.votes.contains(told.member())) {
-            Uniting.onWitness(work, lead, told);
-            Ruling.serveIfGathered(work, lead);
+        if (!lead.serving && !context.votes.contains(told.member())) {
+            LeaderRecovery.onWitness(context, lead, told);
+            LeaderHandler.serveIfGathered(context, lead);
             return;
         }
-        Uniting.settle(work, lead, told);
+        LeaderRecovery.settle(context, lead, told);
         if (!lead.serving) {
-            Uniting.onTold(work, lead, told);
+            LeaderRecovery.onTold(context, lead, told);
         }
         if (lead.awaited.getOrDefault(told.member(), Integer.MAX_VALUE) != Integer.MAX_VALUE) {
             // asked twice, and being read already: half of it twice is not all of it
             return;
         }
         List<List<String>> keys = new ArrayList<>(List.of(List.of(LegacyKey.SWITCH_KEY)));
-        Uniting.toAsk(work, told).forEach(service -> keys.add(Lives.keys(service)));
-        lead.awaited.put(told.member(), together(work, told.member(), keys, Work.Purpose.GATHER));
+        LeaderRecovery.toAsk(context, told).forEach(service -> keys.add(Lives.keys(service)));
+        lead.awaited.put(
+                told.member(), together(context, told.member(), keys, StepContext.Purpose.GATHER));
     }
 }

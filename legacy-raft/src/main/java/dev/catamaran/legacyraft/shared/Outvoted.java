@@ -66,73 +66,74 @@ final class Outvoted {
     private Outvoted() {}
 
     /** Whether a real leader lacks this member's version of a key, for all that is known. */
-    static boolean isDoubtful(Work work, Beat.Item item, long own) {
+    static boolean isDoubtful(StepContext context, Beat.Item item, long own) {
         return own > item.timestamp()
                 || (own == item.timestamp()
-                        && work.doubts
+                        && context.doubts
                                 .get(item.key())
                                 .filter(doubt -> doubt.beats() >= BEATS)
                                 .isPresent());
     }
 
     /** The leader has other values of these keys; the others are asked after its next beat. */
-    static void doubt(Work work, List<String> keys) {
+    static void doubt(StepContext context, List<String> keys) {
         for (String key : keys) {
-            if (work.doubts.get(key).isEmpty()) {
-                work.doubts = work.doubts.with(key, new Doubt(BEATS, 0, Set.of()));
+            if (context.doubts.get(key).isEmpty()) {
+                context.doubts = context.doubts.with(key, new Doubt(BEATS, 0, Set.of()));
             }
         }
     }
 
     /** A real leader's beat leaves these keys in doubt. */
-    static void consider(Work work, List<String> doubtful) {
+    static void consider(StepContext context, List<String> doubtful) {
         KeyMap<Doubt> doubts = KeyMap.empty();
-        if (work.heldBack != null) {
+        if (context.heldBack != null) {
             // it has lost records, so its word does not count
-            work.doubts = doubts;
+            context.doubts = doubts;
             return;
         }
         List<String> due = new ArrayList<>();
         for (String key : doubtful) {
-            Doubt doubt = work.doubts.get(key).orElse(Doubt.NONE).heardAgain();
-            if (doubt.isDue(work.nowMs) && due.size() < MOST) {
+            Doubt doubt = context.doubts.get(key).orElse(Doubt.NONE).heardAgain();
+            if (doubt.isDue(context.nowMs) && due.size() < MOST) {
                 due.add(key);
-                doubt = doubt.asked(work.nowMs);
+                doubt = doubt.asked(context.nowMs);
             }
             doubts = doubts.with(key, doubt);
         }
-        work.doubts = doubts;
+        context.doubts = doubts;
         if (!due.isEmpty()) {
-            for (String member : work.others()) {
-                Fetches.inBatches(work, member, due, Work.Purpose.COMPARE);
+            for (String member : context.others()) {
+                Fetches.inBatches(context, member, due, StepContext.Purpose.COMPARE);
             }
         }
     }
 
     /** Somebody said what it has of such keys. */
-    static void answered(Work work, Work.Asked asked, List<Datum> theirs) {
+    static void answered(StepContext context, StepContext.Asked asked, List<Datum> theirs) {
         Set<String> over = new HashSet<>();
         for (String key : asked.keys()) {
-            Optional<Doubt> doubt = work.doubts.get(key);
-            Optional<Datum> own = work.held.datums().get(key);
-            if (doubt.isEmpty() || own.isEmpty() || work.touchedSince(key, asked.sinceMs())) {
+            Optional<Doubt> doubt = context.doubts.get(key);
+            Optional<Datum> own = context.held.datums().get(key);
+            if (doubt.isEmpty() || own.isEmpty() || context.touchedSince(key, asked.sinceMs())) {
                 continue;
             }
             boolean has = theirs.stream().anyMatch(one -> covers(one, own.get()));
-            if (has && work.leader.equals(Optional.of(asked.member()))) {
-                work.doubts = work.doubts.without(key);
+            if (has && context.leader.equals(Optional.of(asked.member()))) {
+                context.doubts = context.doubts.without(key);
             } else if (!has) {
                 Doubt now = doubt.get().with(asked.member());
-                work.doubts = work.doubts.with(key, now);
-                if (now.without().size() >= work.majority()) {
-                    work.doubts = work.doubts.without(key);
+                context.doubts = context.doubts.with(key, now);
+                if (now.without().size() >= context.majority()) {
+                    context.doubts = context.doubts.without(key);
                     over.add(key);
                 }
             }
         }
-        if (!over.isEmpty() && work.leader.isPresent()) {
-            work.note("outvoted keys=" + over.size());
-            Fetches.inBatches(work, work.leader.get(), withServices(over), Work.Purpose.RENEW);
+        if (!over.isEmpty() && context.leader.isPresent()) {
+            context.note("outvoted keys=" + over.size());
+            Fetches.inBatches(
+                    context, context.leader.get(), withServices(over), StepContext.Purpose.RENEW);
         }
     }
 
@@ -156,10 +157,10 @@ final class Outvoted {
     }
 
     /** The leader's version counts, whatever its number. */
-    static void renewed(Work work, Work.Asked asked, List<Datum> datums) {
+    static void renewed(StepContext context, StepContext.Asked asked, List<Datum> datums) {
         for (Datum datum : datums) {
-            if (!work.touchedSince(datum.key(), asked.sinceMs())) {
-                Heeding.take(work, datum, work.leaderTerm);
+            if (!context.touchedSince(datum.key(), asked.sinceMs())) {
+                FollowerHandler.take(context, datum, context.leaderTerm);
             }
         }
     }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * How much of what its leader did a follower has. A leader of ours counts its changes and says the
  * count in its beats and commits; real servers do not read it, and have none. Changed only inside
- * the {@link Work} that copied it.
+ * the {@link StepContext} that copied it.
  */
 final class Progress {
 

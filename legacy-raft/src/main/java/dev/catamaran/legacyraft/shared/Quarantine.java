@@ -59,9 +59,9 @@ record Quarantine(
     }
 
     /** The next one; what only an operator can end outlives a restart. */
-    private static void set(Work work, @Nullable Quarantine next) {
-        work.heldBack = next;
-        KeyMap<Optional<Datum>> saved = work.held.heldBack();
+    private static void set(StepContext context, @Nullable Quarantine next) {
+        context.heldBack = next;
+        KeyMap<Optional<Datum>> saved = context.held.heldBack();
         KeyMap<Optional<Datum>> now = saved;
         SortedMap<String, Optional<Datum>> kept = new TreeMap<>();
         if (next != null && next.never) {
@@ -84,44 +84,44 @@ record Quarantine(
             now = now.without(key);
         }
         if (!kept.isEmpty() || !over.isEmpty()) {
-            work.held = work.held.withHeldBack(now);
-            work.emit(new Effect.SaveHeldBack(kept, over));
+            context.held = context.held.withHeldBack(now);
+            context.emit(new Effect.SaveHeldBack(kept, over));
         }
     }
 
     /** Another leader is followed. A real one may have taken over what the last one had lost. */
-    static void follows(Work work, boolean real) {
-        Quarantine before = work.heldBack;
+    static void follows(StepContext context, boolean real) {
+        Quarantine before = context.heldBack;
         set(
-                work,
+                context,
                 real && before != null
                         ? new Quarantine(before.keys, 0, Set.of(), before.never, before.beside)
                         : null);
     }
 
-    static void consider(Work work, Beat beat, SortedSet<String> unlisted) {
-        Quarantine before = work.heldBack;
+    static void consider(StepContext context, Beat beat, SortedSet<String> unlisted) {
+        Quarantine before = context.heldBack;
         KeyMap<Datum> beside = before == null ? KeyMap.empty() : before.stillBeside(beat);
         TreeSet<String> kept = new TreeSet<>(unlisted);
         beside.forEach((key, datum) -> kept.add(key));
         if (kept.isEmpty()) {
-            set(work, null);
+            set(context, null);
             return;
         }
         // one of ours does not lead before it has read what a majority holds
         boolean real = beat.peer().pledge().isEmpty();
         boolean noKeys = beat.items().isEmpty();
-        boolean much = isMuch(work, kept.size(), work.held.datums().size());
+        boolean much = isMuch(context, kept.size(), context.held.datums().size());
         boolean believed =
                 noKeys
-                        ? !work.has(Defence.EMPTY_BEAT)
-                        : !(real || much) || !work.has(Defence.QUARANTINE);
+                        ? !context.has(Defence.EMPTY_BEAT)
+                        : !(real || much) || !context.has(Defence.QUARANTINE);
         if (believed) {
-            deleteAll(work, kept);
+            deleteAll(context, kept);
             return;
         }
         // what clients make there meanwhile does not bring back what it has lost
-        boolean stays = before != null && before.never && work.has(Defence.LASTING_DOUBT);
+        boolean stays = before != null && before.never && context.has(Defence.LASTING_DOUBT);
         boolean never = real && (noKeys || much || stays);
         boolean again = before != null && before.keys.equals(kept);
         Quarantine now =
@@ -131,29 +131,30 @@ record Quarantine(
                         again && before != null ? before.absent : Set.of(),
                         never,
                         beside);
-        set(work, now);
+        set(context, now);
         if (!now.never && beside.size() > 0) {
             // it lacks so little that it can be believed
-            beside.values().forEach(made -> work.put(made.key(), made.value(), made.timestamp()));
+            beside.values()
+                    .forEach(made -> context.put(made.key(), made.value(), made.timestamp()));
             return;
         }
         if (!again) {
-            work.note(
+            context.note(
                     "deletes-held-back leader="
                             + beat.peer().ip()
                             + " keys="
                             + kept.size()
                             + " of="
-                            + work.held.datums().size()
+                            + context.held.datums().size()
                             + " until="
                             + (now.never ? "an operator allows them" : "the leader confirms them"));
         }
         if (!now.never
-                && now.beats >= work.settings.limits().beats()
-                && !work.asking(Work.Purpose.CONFIRM)) {
+                && now.beats >= context.settings.limits().beats()
+                && !context.asking(StepContext.Purpose.CONFIRM)) {
             List<String> open = new ArrayList<>(kept);
             open.removeAll(now.absent);
-            Fetches.inBatches(work, beat.peer().ip(), open, Work.Purpose.CONFIRM);
+            Fetches.inBatches(context, beat.peer().ip(), open, StepContext.Purpose.CONFIRM);
         }
     }
 
@@ -172,46 +173,46 @@ record Quarantine(
     }
 
     /** Whether so many of all are more than one may lose without anybody looking. */
-    static boolean isMuch(Work work, int some, int all) {
-        return work.settings.limits().isMuch(some, all);
+    static boolean isMuch(StepContext context, int some, int all) {
+        return context.settings.limits().isMuch(some, all);
     }
 
     /** Whether the leader may have lost what is kept here. */
-    static boolean distrusts(Work work) {
-        return work.heldBack != null && work.heldBack.never;
+    static boolean distrusts(StepContext context) {
+        return context.heldBack != null && context.heldBack.never;
     }
 
     /**
      * Whether a leader that may have lost much made something of a key that it may not know: then
      * it does not replace what is held.
      */
-    static boolean isUnaware(Work work, Datum made) {
-        Quarantine held = work.heldBack;
-        Optional<Datum> own = work.held.datums().get(made.key());
+    static boolean isUnaware(StepContext context, Datum made) {
+        Quarantine held = context.heldBack;
+        Optional<Datum> own = context.held.datums().get(made.key());
         if (held == null || !held.never || own.isEmpty()) {
             return false;
         }
         Optional<Datum> service = Lives.serviceOf(made.key(), held.beside);
-        boolean isService = Lives.serviceOf(made.key(), work.held.datums()).equals(own);
+        boolean isService = Lives.serviceOf(made.key(), context.held.datums()).equals(own);
         return held.keys.contains(made.key())
                 || service.isPresent()
                 || (isService && Lives.isMadeAgain(own, made));
     }
 
     /** Whether this is kept beside what is held, and in memory only. */
-    static boolean isBeside(Work work, Datum made) {
-        return work.heldBack != null
-                && work.heldBack.beside.get(made.key()).equals(Optional.of(made));
+    static boolean isBeside(StepContext context, Datum made) {
+        return context.heldBack != null
+                && context.heldBack.beside.get(made.key()).equals(Optional.of(made));
     }
 
     /** Keeps what the leader has made of a key beside what is held. */
-    static void keepBeside(Work work, Datum datum) {
-        Quarantine held = work.heldBack;
+    static void keepBeside(StepContext context, Datum datum) {
+        Quarantine held = context.heldBack;
         if (held != null) {
             TreeSet<String> keys = new TreeSet<>(held.keys);
             keys.add(datum.key());
             set(
-                    work,
+                    context,
                     new Quarantine(
                             keys,
                             held.beats,
@@ -222,8 +223,8 @@ record Quarantine(
     }
 
     /** The leader answered for some of the keys. */
-    static void answered(Work work, List<String> asked, Collection<Datum> has) {
-        Quarantine held = work.heldBack;
+    static void answered(StepContext context, List<String> asked, Collection<Datum> has) {
+        Quarantine held = context.heldBack;
         if (held == null) {
             return;
         }
@@ -231,23 +232,23 @@ record Quarantine(
         absent.addAll(asked);
         has.forEach(datum -> absent.remove(datum.key()));
         if (!held.never && absent.containsAll(held.keys)) {
-            work.note("deletes-confirmed keys=" + held.keys.size());
-            deleteAll(work, held.keys);
+            context.note("deletes-confirmed keys=" + held.keys.size());
+            deleteAll(context, held.keys);
         } else {
-            set(work, new Quarantine(held.keys, held.beats, absent, held.never, held.beside));
+            set(context, new Quarantine(held.keys, held.beats, absent, held.never, held.beside));
         }
     }
 
     /** A key was put or deleted: an answer from before that must not do it again. */
-    static void settled(Work work, String key) {
-        Quarantine held = work.heldBack;
+    static void settled(StepContext context, String key) {
+        Quarantine held = context.heldBack;
         if (held == null || !held.keys.contains(key)) {
             return;
         }
         TreeSet<String> rest = new TreeSet<>(held.keys);
         rest.remove(key);
         set(
-                work,
+                context,
                 rest.isEmpty()
                         ? null
                         : new Quarantine(
@@ -259,11 +260,11 @@ record Quarantine(
     }
 
     /** What is held back, or doubted by this leader. */
-    static SortedSet<String> keys(Work work) {
-        if (work.lead != null) {
-            return Uniting.doubted(work, work.lead);
+    static SortedSet<String> keys(StepContext context) {
+        if (context.lead != null) {
+            return LeaderRecovery.doubted(context, context.lead);
         }
-        return work.heldBack == null ? new TreeSet<>() : new TreeSet<>(work.heldBack.keys);
+        return context.heldBack == null ? new TreeSet<>() : new TreeSet<>(context.heldBack.keys);
     }
 
     /** Why an operator's word deletes nothing. */
@@ -273,66 +274,72 @@ record Quarantine(
     }
 
     /** An operator has looked and wants them gone: the leader is right. */
-    static void allow(Work work, int most) {
-        SortedSet<String> doubted = keys(work);
+    static void allow(StepContext context, int most) {
+        SortedSet<String> doubted = keys(context);
         if (doubted.size() > most) {
-            work.note(grown(doubted.size(), most));
+            context.note(grown(doubted.size(), most));
             return;
         }
-        if (work.lead != null) {
-            work.note("deletes-allowed keys=" + doubted.size());
+        if (context.lead != null) {
+            context.note("deletes-allowed keys=" + doubted.size());
             doubted.forEach(
-                    key -> work.delete(key, Publishing.nextTimestamp(work, work.lead, key)));
+                    key ->
+                            context.delete(
+                                    key,
+                                    ProposalHandler.nextTimestamp(context, context.lead, key)));
             return;
         }
-        Quarantine held = work.heldBack;
+        Quarantine held = context.heldBack;
         if (held != null) {
-            work.note("deletes-allowed keys=" + held.keys.size());
-            set(work, null);
+            context.note("deletes-allowed keys=" + held.keys.size());
+            set(context, null);
             for (String key : held.keys) {
                 held.beside
                         .get(key)
                         .ifPresentOrElse(
-                                datum -> work.put(key, datum.value(), datum.timestamp()),
-                                () -> work.delete(key, 0));
+                                datum -> context.put(key, datum.value(), datum.timestamp()),
+                                () -> context.delete(key, 0));
             }
         }
     }
 
     /** This member leads: nothing of what was kept goes, and what was made meanwhile is added. */
-    static void unite(Work work, Lead lead) {
-        Quarantine held = work.heldBack;
+    static void unite(StepContext context, LeaderState lead) {
+        Quarantine held = context.heldBack;
         if (held == null) {
             return;
         }
-        work.note("held-back-kept keys=" + held.keys.size());
+        context.note("held-back-kept keys=" + held.keys.size());
         // known on disk until this member serves: it may lose the lead before
-        work.heldBack = null;
+        context.heldBack = null;
         held.beside.forEach(
                 (key, made) ->
-                        work.held
+                        context.held
                                 .datums()
                                 .get(key)
                                 .ifPresent(
                                         own ->
-                                                Uniting.put(
-                                                        work, lead, key, Uniting.both(own, made))));
+                                                LeaderRecovery.put(
+                                                        context,
+                                                        lead,
+                                                        key,
+                                                        LeaderRecovery.both(own, made))));
     }
 
     /** This member has lost the lead before all had its version: others lack what they lacked. */
-    static void goesOn(Work work) {
-        work.heldBack = restored(work.held.heldBack());
+    static void goesOn(StepContext context) {
+        context.heldBack = restored(context.held.heldBack());
     }
 
     /** This member gives its version to all. */
-    static void isOver(Work work) {
-        set(work, null);
+    static void isOver(StepContext context) {
+        set(context, null);
     }
 
-    private static void deleteAll(Work work, Collection<String> keys) {
-        set(work, null);
+    private static void deleteAll(StepContext context, Collection<String> keys) {
+        set(context, null);
         for (String key : List.copyOf(keys)) {
-            work.delete(key, 0);
+            context.delete(key, 0);
         }
     }
 }

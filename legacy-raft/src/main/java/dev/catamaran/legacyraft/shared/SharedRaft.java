@@ -39,14 +39,14 @@ public final class SharedRaft {
      */
     public static SharedState start(SharedSettings settings, Held held, long random) {
         refuseOwn(held);
-        Work work = new Work(settings, held, random);
-        if (!work.has(Defence.SAVED_VOTE)) {
-            work.held = held.withBallot(held.ballot(), java.util.Optional.empty(), 0);
+        StepContext context = new StepContext(settings, held, random);
+        if (!context.has(Defence.SAVED_VOTE)) {
+            context.held = held.withBallot(held.ballot(), java.util.Optional.empty(), 0);
         }
-        if (work.has(Defence.QUARANTINE)) {
-            work.heldBack = Quarantine.restored(held.heldBack());
+        if (context.has(Defence.QUARANTINE)) {
+            context.heldBack = Quarantine.restored(held.heldBack());
         }
-        return new SharedState(work);
+        return new SharedState(context);
     }
 
     static void refuseOwn(Held held) {
@@ -62,75 +62,75 @@ public final class SharedRaft {
 
     /** The next state and what there is to do. Same state and event, same step. */
     public static Step step(SharedState state, Event event) {
-        Work work = state.copy();
-        apply(work, event);
-        return new Step(new SharedState(work), work.effects);
+        StepContext context = state.copy();
+        apply(context, event);
+        return new Step(new SharedState(context), context.effects);
     }
 
-    private static void apply(Work work, Event event) {
-        if (work.lead != null) {
-            Copies.hear(work, work.lead, event);
+    private static void apply(StepContext context, Event event) {
+        if (context.lead != null) {
+            Copies.hear(context, context.lead, event);
         }
         if (event instanceof Event.Ticked ticked) {
-            onTick(work, ticked);
+            onTick(context, ticked);
         } else if (event instanceof Event.VoteAsked asked) {
-            Voting.onAsked(work, asked);
+            VoteHandler.onAsked(context, asked);
         } else if (event instanceof Event.VoteAnswered answered) {
-            Voting.onAnswered(work, answered);
+            VoteHandler.onAnswered(context, answered);
         } else if (event instanceof Event.BeatArrived arrived) {
-            Heeding.onBeat(work, arrived);
+            FollowerHandler.onBeat(context, arrived);
         } else if (event instanceof Event.ProbeArrived arrived) {
-            work.emit(new Effect.ReplyText(arrived.replyId(), 400, "1.x has no probes"));
+            context.emit(new Effect.ReplyText(arrived.replyId(), 400, "1.x has no probes"));
         } else if (event instanceof Event.CommitArrived arrived) {
-            Heeding.onCommit(work, arrived);
+            FollowerHandler.onCommit(context, arrived);
         } else if (event instanceof Event.Fetched fetched) {
-            Fetches.onFetched(work, fetched);
+            Fetches.onFetched(context, fetched);
         } else if (event instanceof Event.FetchFailed failed) {
-            Fetches.onFailed(work, failed);
+            Fetches.onFailed(context, failed);
         } else if (event instanceof Event.ServicesTold told) {
-            Fetches.onTold(work, told);
+            Fetches.onTold(context, told);
         } else if (event instanceof Event.MembersChanged changed) {
-            work.changeMembers(changed.members());
+            context.changeMembers(changed.members());
         } else if (event instanceof Event.DeletesAllowed allowed) {
-            Quarantine.allow(work, allowed.most());
+            Quarantine.allow(context, allowed.most());
         } else {
-            applyToLeader(work, event);
+            applyToLeader(context, event);
         }
     }
 
-    private static void applyToLeader(Work work, Event event) {
+    private static void applyToLeader(StepContext context, Event event) {
         if (event instanceof Event.BeatAnswered answered) {
-            Ruling.onBeatAnswered(work, answered);
+            LeaderHandler.onBeatAnswered(context, answered);
         } else if (event instanceof Event.BeatFailed failed) {
-            Ruling.onBeatOver(work, failed.member(), failed.round());
+            LeaderHandler.onBeatOver(context, failed.member(), failed.round());
         } else if (event instanceof Event.BeatRefused refused) {
-            Ruling.onBeatRefused(work, refused);
+            LeaderHandler.onBeatRefused(context, refused);
         } else if (event instanceof Event.CommitAnswered answered) {
-            Publishing.onAnswered(work, answered);
+            ProposalHandler.onAnswered(context, answered);
         } else if (event instanceof Event.CommitFailed failed) {
-            Publishing.onFailed(work, failed.member(), failed.position());
+            ProposalHandler.onFailed(context, failed.member(), failed.position());
         } else if (event instanceof Event.ChangeWanted wanted) {
-            Publishing.onWanted(work, wanted);
+            ProposalHandler.onWanted(context, wanted);
         } else if (event instanceof Event.ConfirmWanted wanted) {
-            Ruling.onConfirm(work, wanted);
-        } else if (event instanceof Event.LeadershipGivenUp given && work.lead != null) {
-            work.stepDown(given.because());
+            LeaderHandler.onConfirm(context, wanted);
+        } else if (event instanceof Event.LeadershipGivenUp given && context.lead != null) {
+            context.stepDown(given.because());
             // whoever else can lead has time to
-            work.leaderDueMs += work.core().leaderTimeoutMs();
+            context.leaderDueMs += context.core().leaderTimeoutMs();
         }
         // what else failed is seen by its silence; the rest belongs to the raft of members of ours
         // alone
     }
 
-    private static void onTick(Work work, Event.Ticked ticked) {
-        work.nowMs += ticked.elapsedMs();
-        work.random ^= ticked.random();
-        work.heartbeatDueMs -= ticked.elapsedMs();
-        work.leaderDueMs -= ticked.elapsedMs();
-        if (work.lead != null) {
-            Ruling.onTick(work, work.lead);
-        } else if (work.leaderDueMs <= 0) {
-            Voting.campaign(work);
+    private static void onTick(StepContext context, Event.Ticked ticked) {
+        context.nowMs += ticked.elapsedMs();
+        context.random ^= ticked.random();
+        context.heartbeatDueMs -= ticked.elapsedMs();
+        context.leaderDueMs -= ticked.elapsedMs();
+        if (context.lead != null) {
+            LeaderHandler.onTick(context, context.lead);
+        } else if (context.leaderDueMs <= 0) {
+            VoteHandler.campaign(context);
         }
     }
 }

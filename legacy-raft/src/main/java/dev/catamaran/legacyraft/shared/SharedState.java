@@ -14,14 +14,14 @@ import java.util.TreeMap;
 /** A member's whole state between two events. Never changes; made by {@link SharedRaft} alone. */
 public final class SharedState implements MemberState {
 
-    private final Work work;
+    private final StepContext context;
 
-    SharedState(Work work) {
-        this.work = work;
+    SharedState(StepContext context) {
+        this.context = context;
     }
 
-    Work copy() {
-        return new Work(work);
+    StepContext copy() {
+        return new StepContext(context);
     }
 
     @Override
@@ -32,65 +32,67 @@ public final class SharedState implements MemberState {
 
     @Override
     public Held held() {
-        return work.held;
+        return context.held;
     }
 
     @Override
     public RaftPeer peer() {
-        return work.self();
+        return context.self();
     }
 
     @Override
     public Optional<String> leader() {
-        return work.leader;
+        return context.leader;
     }
 
     @Override
     public boolean isLeader() {
-        return work.lead != null;
+        return context.lead != null;
     }
 
     @Override
     public boolean isServing() {
-        return work.lead != null && work.lead.serving;
+        return context.lead != null && context.lead.serving;
     }
 
     @Override
     public long leadership() {
-        return work.lead == null ? 0 : work.lead.term;
+        return context.lead == null ? 0 : context.lead.term;
     }
 
     @Override
     public boolean followsReal() {
-        return work.lead == null && work.leader.isPresent() && work.leaderIsReal;
+        return context.lead == null && context.leader.isPresent() && context.leaderIsReal;
     }
 
     @Override
     public int realFollowers() {
-        return work.lead == null
+        return context.lead == null
                 ? 0
-                : Ruling.realFollowers(work, work.lead, work.core().leaderTimeoutMs()).size();
+                : LeaderHandler.realFollowers(
+                                context, context.lead, context.core().leaderTimeoutMs())
+                        .size();
     }
 
     @Override
     public Position reached() {
-        return work.reached();
+        return context.reached();
     }
 
     @Override
     public boolean isLoaded() {
-        return isServing() || work.progress.hadAll() || work.beganWithRecords;
+        return isServing() || context.progress.hadAll() || context.beganWithRecords;
     }
 
     @Override
     public SortedSet<String> heldBack() {
-        return Quarantine.keys(work);
+        return Quarantine.keys(context);
     }
 
     @Override
     public List<RaftPeer> peers() {
-        SortedMap<String, RaftPeer> all = new TreeMap<>(work.seen);
-        for (String member : work.members) {
+        SortedMap<String, RaftPeer> all = new TreeMap<>(context.seen);
+        for (String member : context.members) {
             all.computeIfAbsent(
                     member,
                     address ->

@@ -19,32 +19,32 @@ final class SwitchRepair {
 
     private SwitchRepair() {}
 
-    static void onTick(Work work, Lead lead) {
-        if (!lead.serving || work.nowMs < lead.switchesDueMs) {
+    static void onTick(StepContext context, LeaderState lead) {
+        if (!lead.serving || context.nowMs < lead.switchesDueMs) {
             return;
         }
-        lead.switchesDueMs = work.nowMs + work.core().beatIntervalMs();
-        if (own(work).isEmpty()) {
+        lead.switchesDueMs = context.nowMs + context.core().beatIntervalMs();
+        if (own(context).isEmpty()) {
             return;
         }
-        work.asked.values().removeIf(one -> one.purpose() == Work.Purpose.SWITCHES);
-        Ruling.realFollowers(work, lead, Copies.lively(work)).stream()
+        context.asked.values().removeIf(one -> one.purpose() == StepContext.Purpose.SWITCHES);
+        LeaderHandler.realFollowers(context, lead, Copies.lively(context)).stream()
                 .sorted()
                 .forEach(
                         member ->
-                                work.fetch(
+                                context.fetch(
                                         member,
                                         List.of(LegacyKey.SWITCH_KEY),
-                                        Work.Purpose.SWITCHES));
+                                        StepContext.Purpose.SWITCHES));
     }
 
-    static void answered(Work work, List<Datum> theirs) {
-        Lead lead = work.lead;
-        Optional<Datum> own = own(work);
+    static void answered(StepContext context, List<Datum> theirs) {
+        LeaderState lead = context.lead;
+        Optional<Datum> own = own(context);
         // behind a change that is under way it would undo that one
         if (lead == null
                 || own.isEmpty()
-                || Publishing.mustWait(work, lead, LegacyKey.SWITCH_KEY)) {
+                || ProposalHandler.mustWait(context, lead, LegacyKey.SWITCH_KEY)) {
             return;
         }
         boolean has =
@@ -52,14 +52,14 @@ final class SwitchRepair {
                         .anyMatch(
                                 copy -> copy.timestamp() >= own.get().timestamp() && isWhole(copy));
         if (!has) {
-            Publishing.onWanted(
-                    work,
+            ProposalHandler.onWanted(
+                    context,
                     new Event.ChangeWanted(NOBODY, LegacyKey.SWITCH_KEY, own.map(Datum::value)));
         }
     }
 
-    private static Optional<Datum> own(Work work) {
-        return work.held.datums().get(LegacyKey.SWITCH_KEY).filter(SwitchRepair::isWhole);
+    private static Optional<Datum> own(StepContext context) {
+        return context.held.datums().get(LegacyKey.SWITCH_KEY).filter(SwitchRepair::isWhole);
     }
 
     private static boolean isWhole(Datum switches) {

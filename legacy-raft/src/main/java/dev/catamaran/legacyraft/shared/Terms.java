@@ -22,25 +22,25 @@ final class Terms {
     record Claim(long term, int times) {}
 
     /** Whether a term that a member says it is in can be true; counts what is far ahead. */
-    static boolean believes(Work work, String member, long term) {
-        if (!isFar(work, term)) {
-            work.claims.remove(member);
+    static boolean believes(StepContext context, String member, long term) {
+        if (!isFar(context, term)) {
+            context.claims.remove(member);
             return true;
         }
         if (term > MAX) {
             return false;
         }
-        Claim before = work.claims.getOrDefault(member, new Claim(term, 0));
+        Claim before = context.claims.getOrDefault(member, new Claim(term, 0));
         boolean again = Math.abs(term - before.term()) <= MAX_JUMP;
         Claim now = new Claim(term, again ? before.times() + 1 : 1);
-        work.claims.put(member, now);
+        context.claims.put(member, now);
         if (now.times() == TIMES) {
-            work.note("term-believed member=" + member + " term=" + term);
+            context.note("term-believed member=" + member + " term=" + term);
         }
         return now.times() >= TIMES;
     }
 
-    private static boolean isFar(Work work, long term) {
-        return term > Math.max(work.held.term(), work.leaderTerm) + MAX_JUMP;
+    private static boolean isFar(StepContext context, long term) {
+        return term > Math.max(context.held.term(), context.leaderTerm) + MAX_JUMP;
     }
 }

@@ -6,6 +6,7 @@ import dev.catamaran.server.member.GrpcReports;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.Decider;

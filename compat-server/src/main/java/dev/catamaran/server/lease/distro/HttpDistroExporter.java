@@ -11,7 +11,7 @@ import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.Topology.Dialect;
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.MemberFilter;
+import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.time.Clockwork;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -179,7 +179,7 @@ public final class HttpDistroExporter implements LeaseNode.Adapter {
                 client.send(
                         "GET",
                         server.address(),
-                        MemberFilter.STATUS_PATH + "?serverStatus=" + status,
+                        MemberReporter.STATUS_PATH + "?serverStatus=" + status,
                         "text/plain",
                         new byte[0],
                         TIMEOUT);

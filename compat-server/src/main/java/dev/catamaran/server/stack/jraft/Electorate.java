@@ -68,7 +68,7 @@ record Electorate(List<String> listed, List<String> planned, boolean isFinal, Se
     /** Why a message is not taken; empty when it is. */
     Optional<String> refusal(Object message) {
         if (message instanceof WriteRequest write) {
-            return isFinal || Origins.isSigned(write)
+            return isFinal || WriteMetadata.isSigned(write)
                     ? Optional.empty()
                     : Optional.of("no member of ours has signed it");
         }

@@ -46,7 +46,7 @@ final class GroupOptions {
         options.setMaxAppendBufferSize(262_144);
         options.setMaxElectionDelayMs(1_000);
         options.setElectionHeartbeatFactor(10);
-        // Real leaders take 32 together into the log; ours send more of them at once, see Convoy.
+        // Nacos appends 32 entries at once; the batches of GroupCommitQueue are larger.
         options.setApplyBatch(256);
         options.setSync(true);
         options.setSyncMeta(false);

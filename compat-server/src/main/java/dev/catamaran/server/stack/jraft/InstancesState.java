@@ -62,7 +62,7 @@ final class InstancesState implements RegistryGroupState {
 
     /** DELETE that a leader of ours turns into nothing unless the cluster there is the key's. */
     static WriteRequest delete(InstanceRecord instance, long nowMs) {
-        return Origins.putCondition(
+        return WriteMetadata.putCondition(
                 Payloads.request(
                         Groups.INSTANCES,
                         GroupPayloads.DELETE,
@@ -79,7 +79,7 @@ final class InstancesState implements RegistryGroupState {
      *     it and would show the old health for good
      */
     static WriteRequest health(InstanceRecord instance, long nowMs, boolean change) {
-        return Origins.putCondition(
+        return WriteMetadata.putCondition(
                 Payloads.request(
                         Groups.INSTANCES,
                         change ? GroupPayloads.CHANGE : GroupPayloads.ADD,
@@ -136,7 +136,7 @@ final class InstancesState implements RegistryGroupState {
     @Override
     public boolean dependsOnState(WriteRequest request) {
         return request.getOperation().equals(GroupPayloads.DELETE)
-                || !Origins.condition(request).isEmpty();
+                || !WriteMetadata.condition(request).isEmpty();
     }
 
     @Override
@@ -144,7 +144,7 @@ final class InstancesState implements RegistryGroupState {
         if (!dependsOnState(request)) {
             return List.of(request);
         }
-        String cluster = Origins.condition(request);
+        String cluster = WriteMetadata.condition(request);
         Optional<InstanceRecord> there =
                 registry.instanceAt(check(request))
                         .filter(

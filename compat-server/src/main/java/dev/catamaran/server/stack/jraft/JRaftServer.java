@@ -159,7 +159,7 @@ public final class JRaftServer implements AutoCloseable {
 
     private CompletableFuture<WriteResult> clean(WriteRequest removal) {
         WriteOrigin origin = new WriteOrigin(WriteOrigin.Kind.CLIENT, epoch.getAsLong());
-        return stack.carrier().send(removal, origin);
+        return stack.dispatcher().send(removal, origin);
     }
 
     private RaftGroup group(String name, GroupState state) {
@@ -218,7 +218,7 @@ public final class JRaftServer implements AutoCloseable {
 
     /** Where real 1.4 servers go when they leave the HTTP raft. */
     public StoreOf14 storeOf14() {
-        return new KeyValuesStore(group(Groups.KEY_VALUES), keyValues, stack.carrier());
+        return new KeyValuesStore(group(Groups.KEY_VALUES), keyValues, stack.dispatcher());
     }
 
     /** All groups by name, as this member sees them. */
@@ -242,14 +242,15 @@ public final class JRaftServer implements AutoCloseable {
         inLegacy = () -> watch.view().upgrade().phase() == Phase.LEGACY;
         ProfilerSignal.keep();
         RaftPort.prepare(settings.access());
-        Map<String, LeaderDesk> desks = desks(watch);
+        Map<String, JRaftWriteHandler> handlers = handlers(watch);
         RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient();
         client.init(new RpcOptions());
         rpcClient = client;
-        stack.carrier().open(desks, new LeaderClient(client));
+        stack.dispatcher().open(handlers, new LeaderClient(client));
         RaftPort opening = new RaftPort(settings, electorate, cluster);
         port = opening;
-        PeerProcessors processors = new PeerProcessors(desks, group(Groups.KEY_VALUES), keyValues);
+        PeerProcessors processors =
+                new PeerProcessors(handlers, group(Groups.KEY_VALUES), keyValues);
         RpcServer server = opening.open(processors, core, cli);
         timer.scheduleWithFixedDelay(
                 Steady.work("resolving-members", opening::resolve),
@@ -324,14 +325,14 @@ public final class JRaftServer implements AutoCloseable {
         }
     }
 
-    private Map<String, LeaderDesk> desks(TransitionWatch watch) {
-        Map<String, LeaderDesk> desks = new HashMap<>();
+    private Map<String, JRaftWriteHandler> handlers(TransitionWatch watch) {
+        Map<String, JRaftWriteHandler> handlers = new HashMap<>();
         for (RaftGroup group : groups.values()) {
             if (group.state() instanceof RegistryGroupState state) {
-                desks.put(group.name(), new LeaderDesk(group, state, watch, clockwork));
+                handlers.put(group.name(), new JRaftWriteHandler(group, state, watch, clockwork));
             }
         }
-        return desks;
+        return handlers;
     }
 
     private void startGroup(RaftGroup group, List<String> first, RpcServer server)
@@ -384,7 +385,7 @@ public final class JRaftServer implements AutoCloseable {
 
     private void hear(List<MemberInfo> members) {
         absent = addresses(members, info -> info.reachable().equals(Optional.of(false)));
-        stack.carrier().real(addresses(members, info -> info.kind() == MemberInfo.Kind.REAL));
+        stack.dispatcher().real(addresses(members, info -> info.kind() == MemberInfo.Kind.REAL));
     }
 
     private static Set<String> addresses(List<MemberInfo> members, Predicate<MemberInfo> which) {

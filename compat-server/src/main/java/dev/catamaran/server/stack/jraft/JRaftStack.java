@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 
 /**
  * The 2.x store over its three groups. A command becomes one or more writes, each carried to the
- * leader of its group with the sender's origin; the leader's {@link LeaderDesk} decides.
+ * leader of its group with the sender's origin; the leader's {@link JRaftWriteHandler} decides.
  */
 final class JRaftStack implements RegistryStack {
 
@@ -61,7 +61,7 @@ final class JRaftStack implements RegistryStack {
     private final Map<String, RaftGroup> groups;
     private final Executor results;
     private final Set<String> loaded = ConcurrentHashMap.newKeySet();
-    private final WriteCarrier carrier;
+    private final WriteDispatcher dispatcher;
     private final OverrideWrites settings;
     private final ServiceRemoval removal;
     private final HealthWrites health;
@@ -71,9 +71,9 @@ final class JRaftStack implements RegistryStack {
             String self, JRaftRegistry registry, Map<String, RaftGroup> groups, Executor results) {
         this.registry = requireNonNull(registry, "registry is null");
         this.groups = Map.copyOf(groups);
-        this.carrier = new WriteCarrier(self, groups);
-        this.settings = new OverrideWrites(registry, carrier::send);
-        this.removal = new ServiceRemoval(carrier::send);
+        this.dispatcher = new WriteDispatcher(self, groups);
+        this.settings = new OverrideWrites(registry, dispatcher::send);
+        this.removal = new ServiceRemoval(dispatcher::send);
         this.health =
                 new HealthWrites(
                         registry,
@@ -83,8 +83,8 @@ final class JRaftStack implements RegistryStack {
     }
 
     /** The way of writes to the leaders. */
-    WriteCarrier carrier() {
-        return carrier;
+    WriteDispatcher dispatcher() {
+        return dispatcher;
     }
 
     void peersAre(Supplier<ServerVersion> oldest, BooleanSupplier allHeard) {
@@ -131,7 +131,7 @@ final class JRaftStack implements RegistryStack {
 
     @Override
     public void together(Runnable submits) {
-        carrier.together(Groups.SERVICES, () -> carrier.together(Groups.INSTANCES, submits));
+        dispatcher.together(Groups.SERVICES, () -> dispatcher.together(Groups.INSTANCES, submits));
     }
 
     private CompletableFuture<WriteResult> route(RegistryCommand command, WriteOrigin origin) {
@@ -166,7 +166,7 @@ final class JRaftStack implements RegistryStack {
 
     private CompletableFuture<WriteResult> markHealth(MarkHealth mark, WriteOrigin origin) {
         // the lead may pass to a real server before the entry leaves
-        return carrier.hasReal()
+        return dispatcher.hasReal()
                 ? caughtUp(
                         List.of(Groups.INSTANCES),
                         () -> health.underReal(mark, request -> send(request, origin)))
@@ -195,7 +195,7 @@ final class JRaftStack implements RegistryStack {
     private CompletableFuture<WriteResult> removeInstance(InstanceKey key, WriteOrigin origin) {
         InstanceRecord named = InstanceRecord.persistent(key, 1, true, Map.of());
         WriteRequest delete = InstancesState.delete(named, System.currentTimeMillis());
-        if (!carrier.isLedByReal(Groups.INSTANCES)) {
+        if (!dispatcher.isLedByReal(Groups.INSTANCES)) {
             return send(delete, origin);
         }
         // one of 2.0 stops its group at the removal of what is not there
@@ -233,7 +233,7 @@ final class JRaftStack implements RegistryStack {
     private CompletableFuture<WriteResult> ensureService(ServiceKey key, WriteOrigin origin) {
         if (registry.explicitEntry(key).isPresent()
                 || lately.has(key)
-                || carrier.isLedByReal(Groups.SERVICES)) {
+                || dispatcher.isLedByReal(Groups.SERVICES)) {
             return done(new WriteResult.Done());
         }
         return caughtUp(
@@ -255,7 +255,7 @@ final class JRaftStack implements RegistryStack {
     }
 
     private CompletableFuture<WriteResult> send(WriteRequest request, WriteOrigin origin) {
-        return carrier.send(request, origin);
+        return dispatcher.send(request, origin);
     }
 
     @Override
@@ -274,13 +274,13 @@ final class JRaftStack implements RegistryStack {
 
     @Override
     public CompletableFuture<StackPosition> seal(long epoch, Duration timeout) {
-        Map<String, LeaderDesk> desks = carrier.desks();
+        Map<String, JRaftWriteHandler> handlers = dispatcher.handlers();
         Map<String, CompletableFuture<Optional<Long>>> asked =
-                desks.entrySet().stream()
+                handlers.entrySet().stream()
                         .collect(
                                 Collectors.toMap(
                                         Map.Entry::getKey,
-                                        desk -> desk.getValue().seal(epoch, timeout)));
+                                        handler -> handler.getValue().seal(epoch, timeout)));
         return position(asked);
     }
 

@@ -161,11 +161,12 @@ final class KeyValuesState implements RegistryGroupState {
     /** What is there of the keys that a real server asks for. */
     Response read(ReadRequest request) {
         if (besideReal) {
-            return Replies.refusal("this member holds a part of the records only; ask again");
+            return WriteResponses.refusal(
+                    "this member holds a part of the records only; ask again");
         }
         Decoded<List<LegacyKey>> keys = BatchRequests.decodeRead(request.getData().toByteArray());
         if (keys instanceof Decoded.Refused<List<LegacyKey>> refused) {
-            return Replies.refusal(refused.refusal().toString());
+            return WriteResponses.refusal(refused.refusal().toString());
         }
         List<LegacyDatum> found =
                 keys.orThrow().stream().flatMap(key -> datum(key.text()).stream()).toList();

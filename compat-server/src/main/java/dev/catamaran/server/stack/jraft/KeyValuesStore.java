@@ -18,17 +18,17 @@ final class KeyValuesStore implements StoreOf14 {
 
     private final RaftGroup group;
     private final KeyValuesState state;
-    private final WriteCarrier carrier;
+    private final WriteDispatcher dispatcher;
 
-    KeyValuesStore(RaftGroup group, KeyValuesState state, WriteCarrier carrier) {
+    KeyValuesStore(RaftGroup group, KeyValuesState state, WriteDispatcher dispatcher) {
         this.group = group;
         this.state = state;
-        this.carrier = carrier;
+        this.dispatcher = dispatcher;
     }
 
     @Override
     public Optional<String> leader() {
-        return group.leader().filter(any -> carrier.isLedByReal(group.name()));
+        return group.leader().filter(any -> dispatcher.isLedByReal(group.name()));
     }
 
     @Override
@@ -46,7 +46,7 @@ final class KeyValuesStore implements StoreOf14 {
         if (legal instanceof Decoded.Refused<LegacyKey> refused) {
             return done(new WriteResult.Rejected(refused.refusal().toString()));
         }
-        return carrier.send(request(legal.orThrow(), value), origin);
+        return dispatcher.send(request(legal.orThrow(), value), origin);
     }
 
     /** As real 1.4 servers write it: with timestamp 0 (spec: legacy-raft 6.4). */

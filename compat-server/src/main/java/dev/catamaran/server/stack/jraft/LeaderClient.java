@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
-import dev.catamaran.server.stack.Courier;
+import dev.catamaran.server.stack.LeaderForwarder;
 import dev.catamaran.server.stack.WriteDeadline;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.wire.CarriedEnds;
@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Carries writes to the leader of their group on another member (spec: jraft-groups 1.6). */
-final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
+final class LeaderClient implements LeaderForwarder.Wire<WriteRequest, WriteResult> {
 
     /** What real nodes wait, too. */
     private static final long TIMEOUT_MS = 5_000;
@@ -69,8 +69,10 @@ final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
                         ended ->
                                 ended.answer() instanceof CarriedEnds ends
                                                 && ends.getEndsCount() == writes.size()
-                                        ? ends.getEndsList().stream().map(Replies::result).toList()
-                                        : Courier.all(
+                                        ? ends.getEndsList().stream()
+                                                .map(WriteResponses::result)
+                                                .toList()
+                                        : LeaderForwarder.all(
                                                 writes.size(),
                                                 ended(member, ended.answer(), ended.error())));
     }
@@ -114,7 +116,7 @@ final class LeaderClient implements Courier.Wire<WriteRequest, WriteResult> {
 
     static WriteResult ended(String member, @Nullable Object answer, @Nullable Throwable error) {
         if (answer instanceof Response response) {
-            return Replies.result(response);
+            return WriteResponses.result(response);
         }
         if (isMissed(error)) {
             return new WriteResult.NotNow("the way to the leader " + member + " is too slow");

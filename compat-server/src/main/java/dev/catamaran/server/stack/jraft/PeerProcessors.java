@@ -8,7 +8,7 @@ import com.alibaba.nacos.consistency.entity.WriteRequest;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
-import dev.catamaran.server.stack.Convoy;
+import dev.catamaran.server.stack.GroupCommitQueue;
 import dev.catamaran.wire.CarriedEnds;
 import dev.catamaran.wire.CarriedWrites;
 import java.time.Duration;
@@ -30,19 +30,20 @@ final class PeerProcessors {
     /** Shorter than the 5 s for which a real caller waits. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Map<String, LeaderDesk> desks;
+    private final Map<String, JRaftWriteHandler> handlers;
     private final RaftGroup keyValues;
     private final KeyValuesState values;
 
     /**
      * The calls of these groups.
      *
-     * @param desks where writes are taken, by group
+     * @param handlers where writes are taken, by group
      * @param keyValues the one group that answers reads
      * @param values its state
      */
-    PeerProcessors(Map<String, LeaderDesk> desks, RaftGroup keyValues, KeyValuesState values) {
-        this.desks = Map.copyOf(requireNonNull(desks, "desks is null"));
+    PeerProcessors(
+            Map<String, JRaftWriteHandler> handlers, RaftGroup keyValues, KeyValuesState values) {
+        this.handlers = Map.copyOf(requireNonNull(handlers, "handlers is null"));
         this.keyValues = requireNonNull(keyValues, "keyValues is null");
         this.values = requireNonNull(values, "values is null");
     }
@@ -68,18 +69,18 @@ final class PeerProcessors {
     }
 
     private CompletableFuture<Response> take(WriteRequest request) {
-        LeaderDesk desk = desks.get(request.getGroup());
-        if (desk == null) {
-            return CompletableFuture.completedFuture(Replies.noGroup(request.getGroup()));
+        JRaftWriteHandler handler = handlers.get(request.getGroup());
+        if (handler == null) {
+            return CompletableFuture.completedFuture(WriteResponses.noGroup(request.getGroup()));
         }
-        return desk.take(request)
+        return handler.take(request)
                 .handle(
                         (result, error) -> {
                             if (error == null) {
-                                return Replies.of(result);
+                                return WriteResponses.of(result);
                             }
                             LOG.error("write failed group={}", request.getGroup(), error);
-                            return Replies.refusal(String.valueOf(error));
+                            return WriteResponses.refusal(String.valueOf(error));
                         });
     }
 
@@ -90,12 +91,12 @@ final class PeerProcessors {
         public void handleRequest(RpcContext context, CarriedWrites request) {
             List<CompletableFuture<Response>> ends = new ArrayList<>();
             Runnable takes = () -> request.getWritesList().forEach(one -> ends.add(take(one)));
-            // a courier carries writes of one group
+            // a forwarded batch holds writes of one group only
             request.getWritesList().stream()
                     .findFirst()
-                    .map(first -> desks.get(first.getGroup()))
-                    .ifPresentOrElse(desk -> desk.together(takes), takes);
-            Convoy.allOf(ends)
+                    .map(first -> handlers.get(first.getGroup()))
+                    .ifPresentOrElse(handler -> handler.together(takes), takes);
+            GroupCommitQueue.allOf(ends)
                     .thenApply(all -> CarriedEnds.newBuilder().addAllEnds(all).build())
                     .thenAccept(context::sendResponse);
         }
@@ -118,9 +119,9 @@ final class PeerProcessors {
             String group = request.getGroup();
             if (!group.equals(keyValues.name())) {
                 context.sendResponse(
-                        desks.containsKey(group)
-                                ? Replies.refusal("group " + group + " answers no reads")
-                                : Replies.noGroup(group));
+                        handlers.containsKey(group)
+                                ? WriteResponses.refusal("group " + group + " answers no reads")
+                                : WriteResponses.noGroup(group));
                 return;
             }
             keyValues
@@ -130,7 +131,7 @@ final class PeerProcessors {
                                     context.sendResponse(
                                             error == null
                                                     ? values.read(request)
-                                                    : Replies.noLeader(group)));
+                                                    : WriteResponses.noLeader(group)));
         }
 
         @Override

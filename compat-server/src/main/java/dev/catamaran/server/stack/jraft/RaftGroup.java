@@ -15,10 +15,10 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import dev.catamaran.registry.v2.LogEntries;
 import dev.catamaran.server.member.RaftView;
-import dev.catamaran.server.stack.Convoy;
-import dev.catamaran.server.stack.Courier;
-import dev.catamaran.server.stack.Gatekeeper;
+import dev.catamaran.server.stack.GroupCommitQueue;
+import dev.catamaran.server.stack.LeaderForwarder;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.stack.gate.EpochGate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One raft group on this member: its node, its state machine, and the calls others make of it. */
-final class RaftGroup implements Gatekeeper.Led {
+final class RaftGroup implements EpochGate.Led {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftGroup.class);
 
@@ -57,8 +57,8 @@ final class RaftGroup implements Gatekeeper.Led {
     /** Longest pause between attempts: a group without a leader is not to be hammered. */
     private static final long MAX_PAUSE_MS = 500;
 
-    /** Time for the clients of other members to write again, whose couriers linger too. */
-    private static final Duration LINGER = Courier.LINGER.multipliedBy(2);
+    /** Time for the clients of other members to write again, whose forwarders linger too. */
+    private static final Duration LINGER = LeaderForwarder.LINGER.multipliedBy(2);
 
     private record Entry(ByteBuffer data, long term) {}
 
@@ -67,14 +67,14 @@ final class RaftGroup implements Gatekeeper.Led {
     private final GroupStateMachine machine;
     private final ScheduledExecutorService timer;
     private volatile @Nullable RaftGroupService service;
-    private @Nullable AnswerThreads answers;
+    private @Nullable AppendResponseThreads answers;
 
     /** JRaft ends every entry that it is given, at the latest when this member leads no more. */
-    private final Convoy<Entry, Proposal.Applied> convoy =
-            new Convoy<>(
+    private final GroupCommitQueue<Entry, Proposal.Applied> queue =
+            new GroupCommitQueue<>(
                     this::apply,
                     entry -> entry.data().remaining(),
-                    Convoy.after(LINGER, Runnable::run));
+                    GroupCommitQueue.after(LINGER, Runnable::run));
 
     private volatile @Nullable Node node;
 
@@ -109,7 +109,7 @@ final class RaftGroup implements Gatekeeper.Led {
         Files.createDirectories(directory);
         NodeOptions options = GroupOptions.of(settings, directory, first);
         options.setFsm(machine);
-        AnswerThreads own = new AnswerThreads(name);
+        AppendResponseThreads own = new AppendResponseThreads(name);
         answers = own;
         options.setAppendEntriesExecutors(own.group());
         PeerId self = PeerAddresses.peer(settings.self());
@@ -125,7 +125,7 @@ final class RaftGroup implements Gatekeeper.Led {
             stopping.shutdown();
             stopping.join();
         }
-        AnswerThreads ending = answers;
+        AppendResponseThreads ending = answers;
         if (ending != null) {
             ending.close();
         }
@@ -212,22 +212,22 @@ final class RaftGroup implements Gatekeeper.Led {
 
     /** Proposes an entry that is dropped unless this member still leads in {@code term}. */
     CompletableFuture<Proposal.Applied> propose(WriteRequest request, long term) {
-        return convoy.send(new Entry(ByteBuffer.wrap(LogEntries.encode(request)), term));
+        return queue.send(new Entry(ByteBuffer.wrap(LogEntries.encode(request)), term));
     }
 
-    /** What this thread proposes in {@code proposals} goes into the log as one load. */
+    /** What this thread proposes in {@code proposals} goes into the log as one batch. */
     void together(Runnable proposals) {
-        convoy.together(proposals);
+        queue.together(proposals);
     }
 
-    private CompletableFuture<List<Proposal.Applied>> apply(List<Entry> load) {
+    private CompletableFuture<List<Proposal.Applied>> apply(List<Entry> batch) {
         List<CompletableFuture<Proposal.Applied>> ends = new ArrayList<>();
-        for (Entry entry : load) {
+        for (Entry entry : batch) {
             Proposal proposal = new Proposal();
             apply(entry, proposal);
             ends.add(proposal.done());
         }
-        return Convoy.allOf(ends);
+        return GroupCommitQueue.allOf(ends);
     }
 
     private void apply(Entry entry, Proposal proposal) {

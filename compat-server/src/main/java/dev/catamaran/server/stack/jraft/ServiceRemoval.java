@@ -71,7 +71,7 @@ final class ServiceRemoval {
                         all -> {
                             List<WriteResult> ends =
                                     sent.stream().map(CompletableFuture::join).toList();
-                            return WholeResult.of(ends);
+                            return CombinedResult.of(ends);
                         });
     }
 

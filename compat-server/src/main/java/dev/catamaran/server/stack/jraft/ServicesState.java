@@ -60,7 +60,7 @@ final class ServicesState implements RegistryGroupState {
 
     /** CHANGE that a leader of ours turns into nothing when the service has metadata. */
     static WriteRequest putDefaultsIfAbsent(ServiceKey key) {
-        return Origins.putCondition(put(ServiceRecord.ofDefaults(key)), IF_ABSENT);
+        return WriteMetadata.putCondition(put(ServiceRecord.ofDefaults(key)), IF_ABSENT);
     }
 
     /** ADD: adds or replaces a cluster. */
@@ -70,7 +70,7 @@ final class ServicesState implements RegistryGroupState {
     }
 
     static WriteRequest removeCluster(ClusterKey key) {
-        return Origins.putCondition(
+        return WriteMetadata.putCondition(
                 Payloads.request(
                         Groups.SERVICES,
                         REMOVE_CLUSTER,
@@ -79,7 +79,7 @@ final class ServicesState implements RegistryGroupState {
     }
 
     static WriteRequest setKind(ServiceKey key, boolean ephemeral) {
-        return Origins.putCondition(
+        return WriteMetadata.putCondition(
                 Payloads.request(
                         Groups.SERVICES, SET_KIND, GroupPayloads.encodeServiceRemoval(key)),
                 Boolean.toString(ephemeral));
@@ -98,7 +98,7 @@ final class ServicesState implements RegistryGroupState {
 
     /** DELETE that a leader of ours turns into nothing unless the service holds but its name. */
     static WriteRequest removeIfBare(ServiceKey key) {
-        return Origins.putCondition(remove(key), IF_BARE);
+        return WriteMetadata.putCondition(remove(key), IF_BARE);
     }
 
     @Override
@@ -146,7 +146,7 @@ final class ServicesState implements RegistryGroupState {
     @Override
     public boolean dependsOnState(WriteRequest request) {
         return request.getOperation().equals(REMOVE_CLUSTER)
-                || !Origins.condition(request).isEmpty();
+                || !WriteMetadata.condition(request).isEmpty();
     }
 
     @Override
@@ -157,14 +157,15 @@ final class ServicesState implements RegistryGroupState {
         ServiceKey service = check(request);
         Optional<ServiceEntry> now = registry.explicitEntry(service);
         if (request.getOperation().equals(REMOVE_CLUSTER)) {
-            return now.map(entry -> without(entry, Origins.condition(request))).orElse(List.of());
+            return now.map(entry -> without(entry, WriteMetadata.condition(request)))
+                    .orElse(List.of());
         }
         if (request.getOperation().equals(SET_KIND)) {
-            boolean ephemeral = Boolean.parseBoolean(Origins.condition(request));
+            boolean ephemeral = Boolean.parseBoolean(WriteMetadata.condition(request));
             return now.map(entry -> ofKind(entry, ephemeral)).orElse(List.of());
         }
         boolean wanted =
-                Origins.condition(request).equals(IF_BARE)
+                WriteMetadata.condition(request).equals(IF_BARE)
                         ? now.filter(Cleaning::isBare).isPresent()
                         : now.isEmpty();
         return wanted ? List.of(request) : List.of();

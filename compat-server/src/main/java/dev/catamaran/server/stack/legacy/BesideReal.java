@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class BesideReal {
 
     private final RaftLoop loop;
-    private final LeaderLine line;
+    private final LegacyLeaderClient leaderClient;
     private final TransitionWatch watch;
     private final Supplier<List<String>> ours;
     private final RealLeaderWriter inHttpRaft;
@@ -29,14 +29,14 @@ final class BesideReal {
     BesideReal(
             RaftLoop loop,
             MemberClient client,
-            LeaderLine line,
+            LegacyLeaderClient leaderClient,
             TransitionWatch watch,
             Supplier<List<String>> ours) {
         this.loop = loop;
-        this.line = line;
+        this.leaderClient = leaderClient;
         this.watch = watch;
         this.ours = requireNonNull(ours, "ours is null");
-        this.inHttpRaft = writerTo(new LeaderOfHttpRaft(client, line));
+        this.inHttpRaft = writerTo(new LeaderOfHttpRaft(client, leaderClient));
     }
 
     private RealLeaderWriter writerTo(RealLeader real) {
@@ -82,18 +82,18 @@ final class BesideReal {
         int place = command.service().toString().hashCode();
         String writer = living.isEmpty() ? self : living.get(Math.floorMod(place, living.size()));
         if (writer.equals(self)) {
-            return write(leader, command, origin).thenApply(CommandForm.Result::result);
+            return write(leader, command, origin).thenApply(CommandCodec.Result::result);
         }
-        return line.submit(writer, command, origin).thenApply(CommandForm.Result::result);
+        return leaderClient.submit(writer, command, origin).thenApply(CommandCodec.Result::result);
     }
 
     /** Writes from this member. */
-    CompletableFuture<CommandForm.Result> write(
+    CompletableFuture<CommandCodec.Result> write(
             String leader, RegistryCommand command, WriteOrigin origin) {
         if (origin.kind() == WriteOrigin.Kind.MIRROR) {
             // no term fences a mirror there, and it would overwrite what real servers acknowledged
             return CompletableFuture.completedFuture(
-                    new CommandForm.Result(
+                    new CommandCodec.Result(
                             new WriteResult.NotNow(
                                     "a real server leads the legacy raft: " + leader),
                             0));

@@ -31,7 +31,7 @@ public final class DatumReads {
     public static final String VERSION = "catamaranVersion";
 
     static final String INVENTORY = "/catamaran/v1/internal/legacy/inventory";
-    private static final String DATUM = RaftCalls.BASE + "/datum?";
+    private static final String DATUM = RaftTransport.BASE + "/datum?";
 
     /**
      * Characters after which a part of an inventory ends. It is parsed on a thread of the client,

@@ -107,7 +107,7 @@ final class GroupReader implements RealLeader {
 
     @Override
     public CompletableFuture<WriteResult> write(
-            String leader, Plan.Piece piece, WriteOrigin origin) {
+            String leader, WritePlan.Piece piece, WriteOrigin origin) {
         return store.write(piece.key(), piece.value(), origin);
     }
 }

@@ -15,16 +15,16 @@ final class LeaderOfHttpRaft implements RealLeader {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
     private final MemberClient client;
-    private final LeaderLine line;
+    private final LegacyLeaderClient leaderClient;
 
-    LeaderOfHttpRaft(MemberClient client, LeaderLine line) {
+    LeaderOfHttpRaft(MemberClient client, LegacyLeaderClient leaderClient) {
         this.client = client;
-        this.line = line;
+        this.leaderClient = leaderClient;
     }
 
     @Override
     public CompletableFuture<List<Datum>> read(String leader, List<String> keys) {
-        String path = RaftCalls.BASE + "/datum?" + DatumForm.encodeKeys(keys);
+        String path = RaftTransport.BASE + "/datum?" + DatumForm.encodeKeys(keys);
         return client.send("GET", leader, path, "", new byte[0], READ_TIMEOUT)
                 .thenApply(
                         answer -> {
@@ -39,8 +39,9 @@ final class LeaderOfHttpRaft implements RealLeader {
     /** One that answers an error may have stored the value (spec: legacy-raft 4.1). */
     @Override
     public CompletableFuture<WriteResult> write(
-            String leader, Plan.Piece piece, WriteOrigin origin) {
-        return line.datum(leader, piece.key(), piece.value())
+            String leader, WritePlan.Piece piece, WriteOrigin origin) {
+        return leaderClient
+                .datum(leader, piece.key(), piece.value())
                 .thenApply(
                         reply ->
                                 reply.status() == 200

@@ -57,11 +57,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     private final TransitionWatch watch;
     private final LegacyTable table = new LegacyTable();
     private final RaftLoop loop;
-    private final RaftCalls calls;
-    private final LeaderDesk desk;
-    private final LeaderLine line;
+    private final RaftTransport calls;
+    private final LegacyWriteHandler writeHandler;
+    private final LegacyLeaderClient leaderClient;
     private final BesideReal besideReal;
-    private final CarriedCommands carried;
+    private final ForwardedCommandHandler forwarded;
 
     /**
      * A stack; touches nothing before {@link #start()}.
@@ -82,11 +82,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         this.store = new FileLegacyStore(home);
         this.watch = requireNonNull(watch, "watch is null");
         this.loop = new RaftLoop(settings, store, new Inside());
-        this.calls = new RaftCalls(client, loop::post);
-        this.desk = new LeaderDesk(loop, table, watch);
-        this.line = new LeaderLine(client, System::nanoTime);
-        this.besideReal = new BesideReal(loop, client, line, watch, ours);
-        this.carried = new CarriedCommands(loop, desk, besideReal);
+        this.calls = new RaftTransport(client, loop::post);
+        this.writeHandler = new LegacyWriteHandler(loop, table, watch);
+        this.leaderClient = new LegacyLeaderClient(client, System::nanoTime);
+        this.besideReal = new BesideReal(loop, client, leaderClient, watch, ours);
+        this.forwarded = new ForwardedCommandHandler(loop, writeHandler, besideReal);
     }
 
     /** Where this member goes with real 1.4 servers that leave the HTTP raft; before the start. */
@@ -115,22 +115,25 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
                     new WriteResult.NotNow("the legacy raft has no leader that is known here"));
         }
         if (leader.get().equals(self)) {
-            return desk.submit(command, origin).thenApply(CommandForm.Result::result);
+            return writeHandler.submit(command, origin).thenApply(CommandCodec.Result::result);
         }
         if (followsReal()) {
             return besideReal.submit(leader.get(), command, origin);
         }
-        CompletableFuture<CommandForm.Result> end = line.submit(leader.get(), command, origin);
+        CompletableFuture<CommandCodec.Result> end =
+                leaderClient.submit(leader.get(), command, origin);
         // the mirror reads behind barriers
         return origin.kind() == WriteOrigin.Kind.MIRROR
-                ? end.thenApply(CommandForm.Result::result)
+                ? end.thenApply(CommandCodec.Result::result)
                 : end.thenCompose(this::seenHere);
     }
 
     @Override
     public void together(Runnable submits) {
         leader().filter(other -> !other.equals(self))
-                .ifPresentOrElse(to -> line.together(to, submits), () -> desk.together(submits));
+                .ifPresentOrElse(
+                        to -> leaderClient.together(to, submits),
+                        () -> writeHandler.together(submits));
     }
 
     private boolean followsReal() {
@@ -138,7 +141,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     }
 
     /** Waits a little for this member's copy, so that its clients see what they wrote. */
-    private CompletableFuture<WriteResult> seenHere(CommandForm.Result result) {
+    private CompletableFuture<WriteResult> seenHere(CommandCodec.Result result) {
         if (!(result.result() instanceof WriteResult.Done) || result.position() == 0) {
             return CompletableFuture.completedFuture(result.result());
         }
@@ -190,8 +193,8 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         }
         CompletableFuture<Long> reached =
                 leader.get().equals(self)
-                        ? desk.confirm(timeout)
-                        : line.barrier(leader.get(), timeout);
+                        ? writeHandler.confirm(timeout)
+                        : leaderClient.barrier(leader.get(), timeout);
         return reached.thenCompose(
                 packed -> awaitPacked(packed, timeout).thenApply(done -> position(packed)));
     }
@@ -212,7 +215,8 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
 
     @Override
     public CompletableFuture<StackPosition> seal(long epoch, Duration timeout) {
-        return desk.seal(epoch, timeout)
+        return writeHandler
+                .seal(epoch, timeout)
                 .thenApply(packed -> packed.map(LegacyStack::position).orElse(StackPosition.NONE));
     }
 
@@ -336,12 +340,13 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
 
     /** A command another member carried here because this one writes it; the answer as JSON. */
     public CompletableFuture<RaftReply> onCommand(byte[] body, Optional<String> deadline) {
-        return line.inTime(deadline, () -> carried.take(body));
+        return leaderClient.inTime(deadline, () -> forwarded.take(body));
     }
 
     /** A proof of leadership for another member's barrier; the position as text. */
     public CompletableFuture<RaftReply> onBarrier(Duration timeout) {
-        return desk.confirm(timeout)
+        return writeHandler
+                .confirm(timeout)
                 .handle(
                         (packed, failure) ->
                                 failure == null
@@ -358,8 +363,8 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     public CompletableFuture<RaftReply> onDatum(String key, Optional<String> value, String sender) {
         Optional<String> leader = leader().filter(other -> !hasLeft() && !other.equals(self));
         return leader.isPresent()
-                ? line.passOn(leader.get(), key, value, sender, followsReal())
-                : desk.onDatum(
+                ? leaderClient.passOn(leader.get(), key, value, sender, followsReal())
+                : writeHandler.onDatum(
                         key, value, SourceAddress.membersAt(loop.settings().members(), sender));
     }
 
@@ -375,7 +380,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
             if (effect instanceof Effect.Changed changed) {
                 loop.state().ifPresent(now -> table.update(now.held(), changed.keys()));
             } else if (effect instanceof Effect.LeadershipReady ready) {
-                desk.onReady(ready.ballot());
+                writeHandler.onReady(ready.ballot());
             } else {
                 calls.send(effect);
             }

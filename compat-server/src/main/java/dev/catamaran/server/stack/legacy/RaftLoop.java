@@ -59,7 +59,7 @@ final class RaftLoop {
     private final LegacyStore store;
     private final Outside outside;
     private final ScheduledExecutorService thread;
-    private final OpenCalls calls = new OpenCalls();
+    private final PendingRequests calls = new PendingRequests();
     private final PositionWaiters waiters = new PositionWaiters();
     private final EffectQueue effects;
     private final Deque<Runnable> last = new ArrayDeque<>();
@@ -217,14 +217,14 @@ final class RaftLoop {
                 TimeUnit.MILLISECONDS);
     }
 
-    /** Wishes for a change or a proof; the outcome completes on this thread. */
-    CompletableFuture<Outcome> wish(LongFunction<Event> wanted) {
+    /** Submits a write or a leadership check; the outcome completes on this thread. */
+    CompletableFuture<Outcome> propose(LongFunction<Event> wanted) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         if (current.isEmpty()) {
             outcome.complete(new Outcome.NotNow("the legacy raft does not run on this member"));
             return outcome;
         }
-        step(wanted.apply(calls.wish(outcome)));
+        step(wanted.apply(calls.register(outcome)));
         return outcome;
     }
 

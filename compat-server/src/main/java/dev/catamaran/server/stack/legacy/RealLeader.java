@@ -13,5 +13,5 @@ interface RealLeader {
     CompletableFuture<List<Datum>> read(String leader, List<String> keys);
 
     /** Writes a datum, or deletes it; never fails. */
-    CompletableFuture<WriteResult> write(String leader, Plan.Piece piece, WriteOrigin origin);
+    CompletableFuture<WriteResult> write(String leader, WritePlan.Piece piece, WriteOrigin origin);
 }

@@ -10,9 +10,9 @@ import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.server.stack.Gate;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.stack.gate.GateRules;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class RealLeaderWriter {
     private final LongSupplier nanoClock;
     private final RealLeader real;
     private final TransitionWatch watch;
-    private final Map<ServiceKey, CompletableFuture<CommandForm.Result>> last =
+    private final Map<ServiceKey, CompletableFuture<CommandCodec.Result>> last =
             new ConcurrentHashMap<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong repairs = new AtomicLong();
@@ -71,15 +71,15 @@ final class RealLeaderWriter {
             String leader, RegistryCommand command, WriteOrigin origin, long cameNanos) {}
 
     /** Never fails: every end is a result. */
-    CompletableFuture<CommandForm.Result> submit(
+    CompletableFuture<CommandCodec.Result> submit(
             String leader, RegistryCommand command, WriteOrigin origin) {
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
             return done(new WriteResult.NotNow(MAX_WAITING + " commands already wait"));
         }
         Order order = new Order(leader, command, origin, nanoClock.getAsLong());
-        CompletableFuture<CommandForm.Result> end = new CompletableFuture<>();
-        CompletableFuture<CommandForm.Result> before = last.put(command.service(), end);
+        CompletableFuture<CommandCodec.Result> end = new CompletableFuture<>();
+        CompletableFuture<CommandCodec.Result> before = last.put(command.service(), end);
         CompletableFuture<?> turn =
                 before == null ? CompletableFuture.completedFuture(null) : before;
         turn.thenCompose(any -> isOverdue(order) ? done(tooSlow(order)) : attempt(order, 1))
@@ -102,7 +102,7 @@ final class RealLeaderWriter {
         return repairs.get();
     }
 
-    private CompletableFuture<CommandForm.Result> attempt(Order order, int number) {
+    private CompletableFuture<CommandCodec.Result> attempt(Order order, int number) {
         Optional<String> refusal = refusal(order);
         if (refusal.isPresent()) {
             return done(
@@ -113,10 +113,10 @@ final class RealLeaderWriter {
         return read(order)
                 .thenCompose(
                         plan -> {
-                            if (plan instanceof Plan.Refused refused) {
+                            if (plan instanceof WritePlan.Refused refused) {
                                 return done(new WriteResult.Rejected(refused.because()));
                             }
-                            List<Plan.Piece> pieces = ((Plan.Changes) plan).pieces();
+                            List<WritePlan.Piece> pieces = ((WritePlan.Changes) plan).pieces();
                             if (pieces.isEmpty()) {
                                 return done(new WriteResult.Done());
                             }
@@ -149,30 +149,33 @@ final class RealLeaderWriter {
     }
 
     private static String unread(Order order, Throwable failure) {
-        return "leader " + order.leader() + " could not be read: " + LeaderLine.cause(failure);
+        return "leader "
+                + order.leader()
+                + " could not be read: "
+                + LegacyLeaderClient.cause(failure);
     }
 
     /** Why it may not be written now; empty if it may. */
     private Optional<String> refusal(Order order) {
         return followed.get().filter(order.leader()::equals).isPresent()
-                ? Gate.refusal(Stack.LEGACY, watch.view(), order.origin(), 0)
+                ? GateRules.refusal(Stack.LEGACY, watch.view(), order.origin(), 0)
                 : Optional.of(order.leader() + " does not lead the legacy raft any more");
     }
 
     /** What is to be changed at the leader now. */
-    private CompletableFuture<Plan> read(Order order) {
+    private CompletableFuture<WritePlan> read(Order order) {
         return real.read(order.leader(), LegacyRecords.keys(order.command()))
                 .thenApply(datums -> plan(order.command(), datums));
     }
 
-    private static Plan plan(RegistryCommand command, List<Datum> datums) {
+    private static WritePlan plan(RegistryCommand command, List<Datum> datums) {
         KeyMap<Datum> all = KeyMap.empty();
         for (Datum datum : datums) {
             all = all.with(datum.key(), datum);
         }
         Held held = Held.EMPTY.at(Position.NONE, all, Tombstones.NONE);
         Decoded<Optional<ServiceEntry>> entry = LegacyRecords.read(held, command.service());
-        return Plan.of(
+        return WritePlan.of(
                 held,
                 entry.value().flatMap(read -> read),
                 entry.refused().isPresent(),
@@ -181,11 +184,11 @@ final class RealLeaderWriter {
     }
 
     /** Sends the pieces in order, then looks whether they stayed. */
-    private CompletableFuture<CommandForm.Result> write(
-            Order order, List<Plan.Piece> pieces, int number) {
+    private CompletableFuture<CommandCodec.Result> write(
+            Order order, List<WritePlan.Piece> pieces, int number) {
         CompletableFuture<Optional<WriteResult>> sent =
                 CompletableFuture.completedFuture(Optional.empty());
-        for (Plan.Piece piece : pieces) {
+        for (WritePlan.Piece piece : pieces) {
             boolean first = number == 1 && piece.equals(pieces.get(0));
             sent =
                     sent.thenCompose(
@@ -199,7 +202,7 @@ final class RealLeaderWriter {
                 failed -> failed.isPresent() ? done(failed.get()) : attempt(order, number + 1));
     }
 
-    private CompletableFuture<WriteResult> send(Order order, Plan.Piece piece) {
+    private CompletableFuture<WriteResult> send(Order order, WritePlan.Piece piece) {
         return isOverdue(order)
                 ? CompletableFuture.completedFuture(tooSlow(order))
                 : real.write(order.leader(), piece, order.origin());
@@ -221,11 +224,11 @@ final class RealLeaderWriter {
         return Optional.of(first ? end : new WriteResult.Unknown(String.valueOf(end)));
     }
 
-    private static CommandForm.Result result(WriteResult result) {
-        return new CommandForm.Result(result, 0);
+    private static CommandCodec.Result result(WriteResult result) {
+        return new CommandCodec.Result(result, 0);
     }
 
-    private static CompletableFuture<CommandForm.Result> done(WriteResult result) {
+    private static CompletableFuture<CommandCodec.Result> done(WriteResult result) {
         return CompletableFuture.completedFuture(result(result));
     }
 }

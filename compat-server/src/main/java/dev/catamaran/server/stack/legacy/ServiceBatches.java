@@ -32,7 +32,7 @@ final class ServiceBatches {
     record Waiting(
             RegistryCommand command,
             WriteOrigin origin,
-            CompletableFuture<CommandForm.Result> result) {}
+            CompletableFuture<CommandCodec.Result> result) {}
 
     /**
      * What a batch comes to.
@@ -40,7 +40,7 @@ final class ServiceBatches {
      * @param pieces the last value of each key, in order
      * @param accepted those whose result is that of the pieces
      */
-    record Batch(List<Plan.Piece> pieces, List<Waiting> accepted) {
+    record Batch(List<WritePlan.Piece> pieces, List<Waiting> accepted) {
         Batch {
             pieces = List.copyOf(pieces);
             accepted = List.copyOf(accepted);
@@ -57,7 +57,7 @@ final class ServiceBatches {
         if (others.size() < MAX_PENDING) {
             others.add(waiting);
         } else {
-            waiting.result().complete(CommandForm.Result.tooMany(MAX_PENDING));
+            waiting.result().complete(CommandCodec.Result.tooMany(MAX_PENDING));
         }
         return busy.add(service);
     }
@@ -80,7 +80,7 @@ final class ServiceBatches {
      * @param stored the service in it, as records
      * @param recent any version of its list; what has not changed is taken from it
      * @param unreadable whether what it holds of the service cannot be read as records
-     * @param clockMs since 1970; see {@link Plan#of}
+     * @param clockMs since 1970; see {@link WritePlan#of}
      */
     static Batch plan(
             Held held,
@@ -102,7 +102,7 @@ final class ServiceBatches {
         Batch batch = fits ? some : new Batch(List.of(), List.of());
         for (Waiting waiting : all.accepted()) {
             if (!batch.accepted().contains(waiting)) {
-                waiting.result().complete(CommandForm.Result.rejected(tooLarge.get()));
+                waiting.result().complete(CommandCodec.Result.rejected(tooLarge.get()));
             }
         }
         return batch;
@@ -125,12 +125,12 @@ final class ServiceBatches {
                 accepted.add(waiting);
                 continue;
             }
-            Optional<String> refusal = Plan.refusal(broken, waiting.command());
+            Optional<String> refusal = WritePlan.refusal(broken, waiting.command());
             if (refusal.isPresent()) {
-                waiting.result().complete(CommandForm.Result.rejected(refusal.get()));
+                waiting.result().complete(CommandCodec.Result.rejected(refusal.get()));
                 continue;
             }
-            now = Plan.after(now, waiting.command(), clockMs);
+            now = WritePlan.after(now, waiting.command(), clockMs);
             broken = false;
             accepted.add(waiting);
         }
@@ -138,13 +138,15 @@ final class ServiceBatches {
             return new Batch(List.of(), accepted);
         }
         ServiceKey service = accepted.get(0).command().service();
-        List<Plan.Piece> pieces =
+        List<WritePlan.Piece> pieces =
                 switches.isPresent()
-                        ? Plan.switches(held, switches.get())
-                        : Plan.pieces(held, service, stored, now, recent);
+                        ? WritePlan.switches(held, switches.get())
+                        : WritePlan.pieces(held, service, stored, now, recent);
         boolean repair =
                 accepted.stream()
-                        .anyMatch(waiting -> Plan.isRepair(waiting.command(), waiting.origin()));
-        return new Batch(pieces.isEmpty() && repair ? Plan.again(held, service) : pieces, accepted);
+                        .anyMatch(
+                                waiting -> WritePlan.isRepair(waiting.command(), waiting.origin()));
+        return new Batch(
+                pieces.isEmpty() && repair ? WritePlan.again(held, service) : pieces, accepted);
     }
 }

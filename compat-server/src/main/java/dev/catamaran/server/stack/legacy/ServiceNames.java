@@ -61,7 +61,7 @@ final class ServiceNames {
     }
 
     private void read() throws IOException {
-        JsonNode all = json(RaftCalls.NAMES).path("services");
+        JsonNode all = json(RaftTransport.NAMES).path("services");
         if (!all.isObject()) {
             throw new IOException("no services");
         }

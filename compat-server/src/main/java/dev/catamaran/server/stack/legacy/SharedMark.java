@@ -2,7 +2,7 @@ package dev.catamaran.server.stack.legacy;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.transition.DurableFile;
+import dev.catamaran.server.disk.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

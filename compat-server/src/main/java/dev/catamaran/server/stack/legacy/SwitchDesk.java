@@ -93,7 +93,7 @@ public final class SwitchDesk {
             if (!member.self()) {
                 raft.put(
                         member.address(),
-                        get(member.address(), RaftCalls.BASE + "/leader")
+                        get(member.address(), RaftTransport.BASE + "/leader")
                                 .map(answer -> new Answer(answer.status(), answer.text())));
             }
         }
@@ -218,7 +218,7 @@ public final class SwitchDesk {
     }
 
     private Optional<List<Datum>> datums(String member, List<String> keys) {
-        return get(member, RaftCalls.BASE + "/datum?" + DatumForm.encodeKeys(keys))
+        return get(member, RaftTransport.BASE + "/datum?" + DatumForm.encodeKeys(keys))
                 .filter(answer -> answer.status() == OK)
                 .flatMap(answer -> DatumForm.decodeList(answer.body()).value());
     }

@@ -38,7 +38,7 @@ final class ValueSize {
     }
 
     /** The first complaint about some pieces. */
-    static Optional<String> refusal(Held held, List<Plan.Piece> pieces) {
+    static Optional<String> refusal(Held held, List<WritePlan.Piece> pieces) {
         return pieces.stream()
                 .flatMap(
                         piece ->
@@ -70,7 +70,7 @@ final class ValueSize {
             long more = growth(now, waiting.command());
             if (more <= 0 || size + more <= WireLimits.MAX_VALUE) {
                 size += more;
-                now = Plan.after(now, waiting.command(), clockMs);
+                now = WritePlan.after(now, waiting.command(), clockMs);
                 fitting.add(waiting);
             }
         }

@@ -2,14 +2,13 @@ package dev.catamaran.server.web.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.member.MemberFilter;
 import dev.catamaran.server.member.MemberNodes;
 import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.MemberRoster.Receipt;
 import dev.catamaran.server.rpc.Replies;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Envelope;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Locale;
@@ -72,14 +71,14 @@ public final class ClusterController {
      * (legacy-raft 7.4): {@code unknown#ip:port#time#weight}. It names no version, so nothing is
      * concluded from it; what its sender is, this member asks itself.
      */
-    @GetMapping(MemberFilter.STATUS_PATH)
+    @GetMapping(MemberReporter.STATUS_PATH)
     ResponseEntity<String> status(
             @RequestParam(name = "serverStatus", defaultValue = "") String status) {
         String[] parts = status.trim().split("#", -1);
         String address = parts.length == STATUS_PARTS ? parts[1] : "";
         return roster.addresses().contains(address)
-                ? Answers.text(200, "ok")
-                : Answers.text(400, "server: " + address + " is not in serverlist");
+                ? Responses.text(200, "ok")
+                : Responses.text(400, "server: " + address + " is not in serverlist");
     }
 
     @GetMapping(V1 + "/self")

@@ -6,8 +6,8 @@ import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.ops.Readiness;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Envelope;
+import dev.catamaran.server.web.Responses;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -36,12 +36,12 @@ public final class ConsoleController {
 
     @GetMapping("/nacos/v1/console/health/liveness")
     ResponseEntity<String> live() {
-        return Answers.text(OK, "OK");
+        return Responses.text(OK, "OK");
     }
 
     @GetMapping("/nacos/v1/console/health/readiness")
     ResponseEntity<String> ready() {
-        return readiness.ready() ? Answers.text(OK, "OK") : Answers.text(FAILED, NOT_READY);
+        return readiness.ready() ? Responses.text(OK, "OK") : Responses.text(FAILED, NOT_READY);
     }
 
     @GetMapping("/nacos/v2/console/health/liveness")
@@ -63,6 +63,6 @@ public final class ConsoleController {
         node.put("standalone_mode", members.addresses().size() == 1 ? "standalone" : "cluster");
         node.putNull("function_mode");
         node.put("version", SelfFacts.SPEAKS);
-        return Answers.json(node);
+        return Responses.json(node);
     }
 }

@@ -6,8 +6,8 @@ import dev.catamaran.server.client.Subscriber;
 import dev.catamaran.server.grpc.ConnectionBalancer;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Params;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Api;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,14 +76,14 @@ final class LoaderController {
     ResponseEntity<String> reloadClient(HttpServletRequest request) {
         Params params = new Params(request);
         balancer.move(params.required("connectionId"), params.text("redirectAddress", ""));
-        return Answers.text(200, "success");
+        return Responses.text(200, "success");
     }
 
     @GetMapping("/reloadCurrent")
     ResponseEntity<String> reloadCurrent(HttpServletRequest request) {
         Params params = new Params(request);
         balancer.keep(params.requiredInt("count"), params.text("redirectAddress", ""));
-        return Answers.text(200, "success");
+        return Responses.text(200, "success");
     }
 
     @GetMapping("/smartReloadCluster")
@@ -94,6 +94,6 @@ final class LoaderController {
             throw BadRequest.illegal("Param 'loaderFactor' ranges from 0 to 1");
         }
         return balancer.balance(factor)
-                .thenApply(taken -> Answers.text(200, taken ? "Ok" : "Fail"));
+                .thenApply(taken -> Responses.text(200, taken ? "Ok" : "Fail"));
     }
 }

@@ -2,7 +2,7 @@ package dev.catamaran.server.web.cluster;
 
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Params;
-import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Arrays;
 import java.util.Locale;
@@ -64,6 +64,6 @@ final class LogController {
                                                         + Arrays.toString(LogLevel.values())));
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel(written, level);
         LOG.info("log-level of={} is={}", written, level);
-        return Answers.text(200, "ok");
+        return Responses.text(200, "ok");
     }
 }

@@ -19,8 +19,8 @@ import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.ops.Readiness;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Envelope;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class OperatorController {
             node.set("responsibleServiceCount", node.path("serviceCount"));
             node.set("responsibleInstanceCount", node.path("instanceCount"));
         }
-        return Answers.json(node);
+        return Responses.json(node);
     }
 
     @GetMapping({"/nacos/v2/ns/operator/metrics", "/nacos/v2/ns/ops/metrics"})
@@ -135,13 +135,13 @@ public final class OperatorController {
     ResponseEntity<String> servers(HttpServletRequest request) {
         boolean healthy = new Params(request).flag(false, "healthy");
         String servers = nodes.json(node -> !healthy || node.takesPart());
-        return Answers.json(OK, "{\"servers\":" + servers + "}");
+        return Responses.json(OK, "{\"servers\":" + servers + "}");
     }
 
     /** The same under the name that 1.x has for it as well. */
     @GetMapping("/nacos/v1/ns/operator/distro/status")
     ResponseEntity<String> distroStatus() {
-        return Answers.json(OK, "{\"status\":" + nodes.json(node -> true) + "}");
+        return Responses.json(OK, "{\"status\":" + nodes.json(node -> true) + "}");
     }
 
     /** Which member checks the instances of a service where 1.x shares them out. */
@@ -168,8 +168,9 @@ public final class OperatorController {
                                 Forms.JSON
                                         .createObjectNode()
                                         .put("responsibleServer", duty.owner(tag)))
-                .map(Answers::json)
-                .orElseGet(() -> Answers.text(NOT_NOW, "not now: this member does not serve yet"));
+                .map(Responses::json)
+                .orElseGet(
+                        () -> Responses.text(NOT_NOW, "not now: this member does not serve yet"));
     }
 
     /** How clients were told of changes, since the start or the last call with {@code reset}. */
@@ -190,7 +191,7 @@ public final class OperatorController {
         if (reset) {
             pushes.reset();
         }
-        return Answers.json(node.put("reset", reset));
+        return Responses.json(node.put("reset", reset));
     }
 
     /** Everything of the 1.x naming API that has no place above, with the 1.4 text. */
@@ -202,6 +203,6 @@ public final class OperatorController {
         node.put("error", "Not Implemented");
         node.put("message", "no such api:" + request.getMethod() + ":" + request.getRequestURI());
         node.put("path", request.getRequestURI());
-        return Answers.json(501, node.toString());
+        return Responses.json(501, node.toString());
     }
 }

@@ -6,7 +6,7 @@ import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.stack.jraft.GroupCommands;
 import dev.catamaran.server.stack.jraft.GroupCommands.End;
-import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Responses;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -79,13 +79,13 @@ public final class RaftOpsController {
     /** Generators of ids: the naming of real servers has none either. */
     @GetMapping("/nacos/v1/core/ops/idInfo")
     ResponseEntity<String> idInfo() {
-        return Answers.json(OK, "{\"code\":200,\"message\":null,\"data\":{}}");
+        return Responses.json(OK, "{\"code\":200,\"message\":null,\"data\":{}}");
     }
 
     /** The same in the form of 2.x. */
     @GetMapping("/nacos/v2/core/ops/ids")
     ResponseEntity<String> ids() {
-        return Answers.json(OK, "{\"code\":0,\"message\":\"success\",\"data\":[]}");
+        return Responses.json(OK, "{\"code\":0,\"message\":\"success\",\"data\":[]}");
     }
 
     /** Several are removed one after the other, each looked at anew. */
@@ -164,6 +164,6 @@ public final class RaftOpsController {
         } else {
             node.put("code", OK).putNull("message").putNull("data");
         }
-        return Answers.json(OK, node.toString());
+        return Responses.json(OK, node.toString());
     }
 }

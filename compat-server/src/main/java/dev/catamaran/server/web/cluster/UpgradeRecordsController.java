@@ -13,7 +13,7 @@ import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceSnapshot;
-import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Responses;
 import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.ServiceController;
 import jakarta.servlet.http.HttpServletRequest;
@@ -47,7 +47,7 @@ final class UpgradeRecordsController {
     @GetMapping("/service")
     ResponseEntity<String> service(HttpServletRequest request) {
         Params params = new Params(request);
-        return Answers.json(ServiceController.detail(found(table(params), params.service())));
+        return Responses.json(ServiceController.detail(found(table(params), params.service())));
     }
 
     private static ServiceEntry found(RegistryTable table, ServiceKey key) {
@@ -59,21 +59,21 @@ final class UpgradeRecordsController {
     @GetMapping("/service/list")
     ResponseEntity<String> services(HttpServletRequest request) {
         Params params = new Params(request);
-        return Answers.json(
+        return Responses.json(
                 ServiceController.list(table(params).entries().keySet(), params, Generation.V1));
     }
 
     @RequestMapping("/service/names")
     ResponseEntity<String> names(HttpServletRequest request) {
         Params params = new Params(request);
-        return Answers.json(ServiceController.names(table(params).entries().keySet(), params));
+        return Responses.json(ServiceController.names(table(params).entries().keySet(), params));
     }
 
     @GetMapping("/instance")
     ResponseEntity<String> instance(HttpServletRequest request) {
         Params params = new Params(request);
         InstanceKey key = params.instanceKey();
-        return Answers.json(
+        return Responses.json(
                 InstanceController.detail(table(params).entry(key.service()), key, Generation.V1));
     }
 
@@ -83,7 +83,7 @@ final class UpgradeRecordsController {
         ServiceKey key = params.service();
         ServiceSnapshot snapshot =
                 new ServiceSnapshot(key, table(params).entry(key), Generation.V1, true);
-        return Answers.json(
+        return Responses.json(
                 InstanceController.list(
                         snapshot,
                         params,

@@ -10,7 +10,7 @@ import dev.catamaran.server.lease.distro.HttpDistroExporter;
 import dev.catamaran.server.lease.distro.HttpDistroImporter;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Params;
-import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import org.springframework.http.MediaType;
@@ -63,7 +63,7 @@ final class LeaseController {
                 || importer.receive(body) == 0) {
             throw BadRequest.illegal("receive empty entity!");
         }
-        return Answers.text(200, "ok");
+        return Responses.text(200, "ok");
     }
 
     @PutMapping(DISTRO + "/checksum")
@@ -74,7 +74,7 @@ final class LeaseController {
         if (leases.status() != LeaseService.Status.LOADING) {
             importer.verify(source, body);
         }
-        return Answers.text(200, "ok");
+        return Responses.text(200, "ok");
     }
 
     @GetMapping(DISTRO + "/datum")
@@ -98,7 +98,7 @@ final class LeaseController {
 
     @ExceptionHandler
     ResponseEntity<String> malformed(DecodeException refusal) {
-        return Answers.text(400, "caused: " + refusal.getMessage() + ";");
+        return Responses.text(400, "caused: " + refusal.getMessage() + ";");
     }
 
     private static byte[] body(HttpServletRequest request) throws IOException {

@@ -21,8 +21,8 @@ import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.stack.legacy.DatumReads;
 import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.stack.legacy.RaftReply;
-import dev.catamaran.server.web.Answers;
-import dev.catamaran.server.web.LateAnswer;
+import dev.catamaran.server.web.AsyncResponse;
+import dev.catamaran.server.web.Responses;
 import dev.catamaran.server.web.naming.ServiceController;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -69,7 +69,7 @@ final class LegacyRaftController {
 
     private final LegacyStack stack;
     private final ServiceView view;
-    private final BodyRoom room = BodyRoom.ofThisHeap();
+    private final RequestMemoryLimiter memory = RequestMemoryLimiter.ofThisHeap();
 
     LegacyRaftController(LegacyStack stack, ServiceView view) {
         this.view = view;
@@ -116,12 +116,12 @@ final class LegacyRaftController {
 
     @PostMapping(BASE + "/datum/commit")
     void commit(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        LateAnswer.send(request, response, committed(request, CommitForm::decodePut));
+        AsyncResponse.send(request, response, committed(request, CommitForm::decodePut));
     }
 
     @DeleteMapping(BASE + "/datum/commit")
     void commitDelete(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        LateAnswer.send(request, response, committed(request, CommitForm::decodeDelete));
+        AsyncResponse.send(request, response, committed(request, CommitForm::decodeDelete));
     }
 
     private CompletableFuture<ResponseEntity<String>> committed(
@@ -261,13 +261,13 @@ final class LegacyRaftController {
                 stack.state().filter(runs -> request.getParameterMap().isEmpty());
         return raft.isPresent()
                 ? json(NamesForm.encode(raft.get().held()))
-                : Answers.json(ServiceController.names(view.services(), new Params(request)));
+                : Responses.json(ServiceController.names(view.services(), new Params(request)));
     }
 
     /** A command of another member; this one should be the leader. */
     @PostMapping(INTERNAL + "/command")
     void command(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        LateAnswer.send(
+        AsyncResponse.send(
                 request,
                 response,
                 reading(
@@ -322,7 +322,7 @@ final class LegacyRaftController {
 
     private static ResponseEntity<String> answer(RaftReply reply) {
         return reply.text().startsWith("{")
-                ? Answers.json(reply.status(), reply.text())
+                ? Responses.json(reply.status(), reply.text())
                 : text(reply.status(), reply.text());
     }
 
@@ -331,7 +331,7 @@ final class LegacyRaftController {
             HttpServletRequest request,
             Function<byte[], CompletableFuture<ResponseEntity<String>>> then)
             throws IOException {
-        BodyRoom.Place place = room.open(source(request));
+        RequestMemoryLimiter.Place place = memory.open(source(request));
         boolean goesOn = false;
         try {
             Optional<byte[]> body = body(request, place);
@@ -346,7 +346,7 @@ final class LegacyRaftController {
             CompletableFuture<ResponseEntity<String>> answer = then.apply(plain.orThrow());
             goesOn = true;
             return answer.whenComplete((any, failure) -> place.close());
-        } catch (BodyRoom.Full e) {
+        } catch (RequestMemoryLimiter.Full e) {
             return now(text(503, "caused: " + e.getMessage() + ";"));
         } finally {
             if (!goesOn) {
@@ -355,8 +355,8 @@ final class LegacyRaftController {
         }
     }
 
-    private static Optional<byte[]> body(HttpServletRequest request, BodyRoom.Place place)
-            throws IOException {
+    private static Optional<byte[]> body(
+            HttpServletRequest request, RequestMemoryLimiter.Place place) throws IOException {
         long length = request.getContentLengthLong();
         if (length > WireLimits.MAX_BODY) {
             return Optional.empty();
@@ -378,10 +378,10 @@ final class LegacyRaftController {
     }
 
     private static ResponseEntity<String> json(String body) {
-        return Answers.json(200, body);
+        return Responses.json(200, body);
     }
 
     private static ResponseEntity<String> text(int status, String body) {
-        return Answers.text(status, body);
+        return Responses.text(status, body);
     }
 }

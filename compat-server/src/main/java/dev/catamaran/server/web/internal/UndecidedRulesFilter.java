@@ -1,8 +1,8 @@
 package dev.catamaran.server.web.internal;
 
 import dev.catamaran.server.member.HttpMemberClient;
-import dev.catamaran.server.web.Answers;
-import dev.catamaran.server.web.LateAnswer;
+import dev.catamaran.server.web.AsyncResponse;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -31,9 +31,9 @@ public final class UndecidedRulesFilter implements Filter {
         if (undecided.getAsBoolean()
                 && !"GET".equals(call.getMethod())
                 && HttpMemberClient.USER_AGENT.equals(call.getHeader("User-Agent"))) {
-            LateAnswer.sendNow(
+            AsyncResponse.sendNow(
                     (HttpServletResponse) response,
-                    Answers.text(
+                    Responses.text(
                             503,
                             "not now: this member does not know yet whether Nacos servers take"
                                     + " part"));

@@ -8,7 +8,7 @@ import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
-import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.springframework.http.ResponseEntity;
@@ -49,7 +49,7 @@ public final class CatalogController {
         ServiceController.describe(entry, service);
         ArrayNode clusters = node.putArray("clusters");
         Forms.clusters(entry).values().forEach(each -> clusters.add(Forms.catalogued(each)));
-        return Answers.json(node);
+        return Responses.json(node);
     }
 
     @GetMapping("/instances")
@@ -73,7 +73,7 @@ public final class CatalogController {
                 .limit(size)
                 .forEach(instance -> list.add(Forms.catalogued(instance)));
         node.put("count", all.size());
-        return Answers.json(node);
+        return Responses.json(node);
     }
 
     /**
@@ -94,13 +94,13 @@ public final class CatalogController {
         if (params.flag(false, "withInstances")) {
             ArrayNode details = Forms.JSON.createArrayNode();
             shown.forEach(entry -> details.add(withInstances(entry)));
-            return Answers.json(details);
+            return Responses.json(details);
         }
         ObjectNode node = Forms.JSON.createObjectNode();
         ArrayNode list = node.putArray("serviceList");
         shown.forEach(entry -> list.add(counted(entry)));
         node.put("count", all.size());
-        return Answers.json(node);
+        return Responses.json(node);
     }
 
     private static boolean isWanted(ServiceEntry entry, Params params) {

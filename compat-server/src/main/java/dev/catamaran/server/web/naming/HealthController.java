@@ -13,8 +13,8 @@ import dev.catamaran.server.naming.ErrorCode;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Api;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -75,18 +75,18 @@ public final class HealthController {
     /** A 1.x server says that the health of services that it checks has changed. */
     @PostMapping(LegacyNews.PATH)
     ResponseEntity<String> hear(@RequestBody byte[] body) {
-        return Answers.text(OK, news.hear(body) ? "ok" : "fail");
+        return Responses.text(OK, news.hear(body) ? "ok" : "fail");
     }
 
     /** A 1.x server asks for the health of a service that this member checks. */
     @GetMapping("/nacos/v1/ns/instance/statuses")
     ResponseEntity<String> statuses(@RequestParam("key") String key) {
-        return Answers.json(OK, LegacyNews.statuses(view.entry(ServiceKey.parse(key))));
+        return Responses.json(OK, LegacyNews.statuses(view.entry(ServiceKey.parse(key))));
     }
 
     @RequestMapping("/nacos/v1/ns/health/server")
     ResponseEntity<String> server(HttpServletRequest request) {
-        return Answers.json(
+        return Responses.json(
                 Forms.JSON
                         .createObjectNode()
                         .put(
@@ -109,6 +109,6 @@ public final class HealthController {
                         new HealthChecker.None())) {
             node.set(one.type(), Forms.checker(one));
         }
-        return Answers.json(node);
+        return Responses.json(node);
     }
 }

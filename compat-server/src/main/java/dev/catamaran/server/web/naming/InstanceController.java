@@ -21,9 +21,9 @@ import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceSnapshot.Selection;
 import dev.catamaran.server.stack.WriteResult;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Api;
-import dev.catamaran.server.web.LateAnswer;
+import dev.catamaran.server.web.AsyncResponse;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
@@ -94,7 +94,7 @@ public final class InstanceController {
             HttpServletRequest request,
             HttpServletResponse response,
             CompletableFuture<WriteResult> write) {
-        LateAnswer.send(request, response, write.thenApply(Api.of(request)::written));
+        AsyncResponse.send(request, response, write.thenApply(Api.of(request)::written));
     }
 
     @PutMapping({V1 + "/beat", V2 + "/beat"})
@@ -111,7 +111,7 @@ public final class InstanceController {
     private void beat(Params params, HttpServletRequest request, HttpServletResponse response) {
         Optional<InstanceRecord> declared = params.find("beat").map(beat -> declared(params, beat));
         InstanceKey key = declared.map(InstanceRecord::key).orElseGet(params::instanceKey);
-        LateAnswer.send(
+        AsyncResponse.send(
                 request,
                 response,
                 naming.beat(key, declared).thenApply(InstanceController::beatAnswer));
@@ -146,13 +146,13 @@ public final class InstanceController {
         if (result.known()) {
             node.put("lightBeatEnabled", result.lightBeats());
         }
-        return Answers.json(node);
+        return Responses.json(node);
     }
 
     @GetMapping(V1)
     ResponseEntity<String> show(HttpServletRequest request) {
         InstanceKey key = new Params(request).instanceKey();
-        return Answers.json(detail(naming.view().entry(key.service()), key, naming.generation()));
+        return Responses.json(detail(naming.view().entry(key.service()), key, naming.generation()));
     }
 
     /** The body of {@code GET /instance}. */
@@ -209,7 +209,7 @@ public final class InstanceController {
                                 pushed
                                         ? SwitchField.DEFAULT_PUSH_CACHE_MILLIS
                                         : SwitchField.DEFAULT_CACHE_MILLIS);
-        return Answers.json(list(snapshot, params, cacheMs));
+        return Responses.json(list(snapshot, params, cacheMs));
     }
 
     /** The body of {@code GET /instance/list}. */

@@ -12,7 +12,7 @@ import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.web.Api;
-import dev.catamaran.server.web.LateAnswer;
+import dev.catamaran.server.web.AsyncResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.HashSet;
@@ -55,7 +55,7 @@ final class InstanceEditController {
                         params.findFlag("enabled"),
                         params.findFlag("healthy"),
                         params.find("metadata").map(given -> params.metadata()));
-        LateAnswer.send(
+        AsyncResponse.send(
                 request,
                 response,
                 editor.patch(params.instanceKey(), patch, rules(request))
@@ -122,7 +122,7 @@ final class InstanceEditController {
             HttpServletResponse response,
             CompletableFuture<InstanceEditor.Outcome> edit) {
         Api api = Api.of(request);
-        LateAnswer.send(
+        AsyncResponse.send(
                 request,
                 response,
                 edit.thenApply(

@@ -1,6 +1,6 @@
 package dev.catamaran.server.web.naming;
 
-import dev.catamaran.server.web.LateAnswer;
+import dev.catamaran.server.web.AsyncResponse;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -45,7 +45,7 @@ public final class InstanceServlet extends HttpServlet {
             if (method.equals("PUT") && BEAT.equals(path)) {
                 controller.beat(request, response);
             } else if (method.equals("GET") && LIST.equals(path)) {
-                LateAnswer.sendNow(response, controller.list(request));
+                AsyncResponse.sendNow(response, controller.list(request));
             } else if (method.equals("POST") && INSTANCE.equals(path)) {
                 controller.register(request, response);
             } else {

@@ -20,9 +20,9 @@ import dev.catamaran.server.naming.ServicePage;
 import dev.catamaran.server.naming.ServiceSelector;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.stack.WriteResult;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Api;
 import dev.catamaran.server.web.Envelope;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collection;
 import java.util.Map;
@@ -186,7 +186,7 @@ public final class ServiceController {
 
     @GetMapping(SERVICE)
     ResponseEntity<String> show(HttpServletRequest request) {
-        return Answers.json(
+        return Responses.json(
                 detail(found(naming.view(), new Params(request).service(), naming.generation())));
     }
 
@@ -241,7 +241,7 @@ public final class ServiceController {
                                 .filter(ServiceSelector.parse(selector.get()))
                                 .map(ServiceEntry::key)
                                 .toList();
-        return Answers.json(list(services, params, generation));
+        return Responses.json(list(services, params, generation));
     }
 
     /** The names of all services by namespace, for DNS-F. */

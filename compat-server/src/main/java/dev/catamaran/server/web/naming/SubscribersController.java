@@ -10,7 +10,7 @@ import dev.catamaran.server.member.MemberClient.MemberResponse;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.Params;
-import dev.catamaran.server.web.Answers;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +78,8 @@ final class SubscribersController {
 
     private static ResponseEntity<String> answer(Set<String> found, long skipped, int size) {
         String shown = String.join(",", found.stream().skip(skipped).limit(size).toList());
-        return Answers.json(OK, "{\"subscribers\":[" + shown + "],\"count\":" + found.size() + "}");
+        return Responses.json(
+                OK, "{\"subscribers\":[" + shown + "],\"count\":" + found.size() + "}");
     }
 
     private List<String> here(String namespace, String part) {

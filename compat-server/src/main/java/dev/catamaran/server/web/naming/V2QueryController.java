@@ -13,8 +13,8 @@ import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServicePage;
 import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceView;
-import dev.catamaran.server.web.Answers;
 import dev.catamaran.server.web.Api;
+import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,7 @@ final class V2QueryController {
     /** Nacos answers this one without the envelope. */
     @RequestMapping("/instance/statuses/{key}")
     ResponseEntity<String> statuses(@PathVariable("key") String key) {
-        return Answers.json(200, LegacyNews.statuses(view.entry(ServiceKey.parse(key))));
+        return Responses.json(200, LegacyNews.statuses(view.entry(ServiceKey.parse(key))));
     }
 
     @GetMapping("/service")

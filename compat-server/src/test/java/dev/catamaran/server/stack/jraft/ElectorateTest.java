@@ -81,7 +81,10 @@ class ElectorateTest {
         WriteRequest real = WriteRequest.newBuilder().setGroup(Groups.INSTANCES).build();
 
         assertThat(BEFORE.refusal(real)).isNotEmpty();
-        assertThat(BEFORE.refusal(Origins.put(real, new WriteOrigin(WriteOrigin.Kind.CLIENT, 3))))
+        assertThat(
+                        BEFORE.refusal(
+                                WriteMetadata.put(
+                                        real, new WriteOrigin(WriteOrigin.Kind.CLIENT, 3))))
                 .isEmpty();
         assertThat(FINAL.refusal(real)).isEmpty();
     }
@@ -89,7 +92,7 @@ class ElectorateTest {
     @Test
     void oneWriteWithoutASignatureHoldsUpAllThatCameWithIt() {
         WriteRequest real = WriteRequest.newBuilder().setGroup(Groups.INSTANCES).build();
-        WriteRequest ours = Origins.put(real, new WriteOrigin(WriteOrigin.Kind.CLIENT, 3));
+        WriteRequest ours = WriteMetadata.put(real, new WriteOrigin(WriteOrigin.Kind.CLIENT, 3));
         CarriedWrites signed = CarriedWrites.newBuilder().addWrites(ours).addWrites(ours).build();
 
         assertThat(BEFORE.refusal(signed)).isEmpty();

@@ -202,14 +202,14 @@ class JRaftStackTest {
     @Test
     void aRealPeersWriteIsTakenOnlyWhileJRaftIsPrimary() throws Exception {
         JRaftServer leader = members.leaderOf(Groups.SERVICES);
-        LeaderDesk desk =
-                new LeaderDesk(
+        JRaftWriteHandler handler =
+                new JRaftWriteHandler(
                         leader.group(Groups.SERVICES), state(leader), watch, Clockwork.MACHINE);
 
-        assertThat(desk.take(ServicesState.put(service("real"))).get(5, TimeUnit.SECONDS))
+        assertThat(handler.take(ServicesState.put(service("real"))).get(5, TimeUnit.SECONDS))
                 .isEqualTo(done());
         watch.set(FixedWatch.in(Phase.MIRRORING, EPOCH));
-        assertThat(desk.take(ServicesState.put(service("late"))).get(5, TimeUnit.SECONDS))
+        assertThat(handler.take(ServicesState.put(service("late"))).get(5, TimeUnit.SECONDS))
                 .isInstanceOf(WriteResult.NotNow.class);
     }
 

@@ -27,17 +27,21 @@ class RefusalsTest {
     @Test
     void everyEndTravelsInAReplyAndBack() {
         for (WriteResult result : List.of(DONE, NOT_NOW, UNKNOWN, REJECTED)) {
-            assertThat(Replies.result(Replies.of(result))).isEqualTo(result);
+            assertThat(WriteResponses.result(WriteResponses.of(result))).isEqualTo(result);
         }
     }
 
     @Test
     void aRealLeadersRefusalIsCertainOnlyWhenItHasNoLeaderOrGroup() {
-        assertThat(Replies.result(Replies.noLeader("g"))).isInstanceOf(WriteResult.NotNow.class);
-        assertThat(Replies.result(Replies.noGroup("g"))).isInstanceOf(WriteResult.NotNow.class);
-        assertThat(Replies.result(Replies.refusal("java.util.concurrent.TimeoutException")))
+        assertThat(WriteResponses.result(WriteResponses.noLeader("g")))
+                .isInstanceOf(WriteResult.NotNow.class);
+        assertThat(WriteResponses.result(WriteResponses.noGroup("g")))
+                .isInstanceOf(WriteResult.NotNow.class);
+        assertThat(
+                        WriteResponses.result(
+                                WriteResponses.refusal("java.util.concurrent.TimeoutException")))
                 .isInstanceOf(WriteResult.Unknown.class);
-        assertThat(Replies.result(Response.getDefaultInstance()))
+        assertThat(WriteResponses.result(Response.getDefaultInstance()))
                 .isInstanceOf(WriteResult.Unknown.class);
     }
 
@@ -69,11 +73,12 @@ class RefusalsTest {
 
     @Test
     void aWholeIsCertainOnlyIfItsPartsAgree() {
-        assertThat(WholeResult.of(List.of())).isEqualTo(DONE);
-        assertThat(WholeResult.of(List.of(DONE, DONE))).isEqualTo(DONE);
-        assertThat(WholeResult.of(List.of(NOT_NOW, REJECTED))).isEqualTo(NOT_NOW);
-        assertThat(WholeResult.of(List.of(DONE, NOT_NOW))).isInstanceOf(WriteResult.Unknown.class);
-        assertThat(WholeResult.of(List.of(NOT_NOW, UNKNOWN)))
+        assertThat(CombinedResult.of(List.of())).isEqualTo(DONE);
+        assertThat(CombinedResult.of(List.of(DONE, DONE))).isEqualTo(DONE);
+        assertThat(CombinedResult.of(List.of(NOT_NOW, REJECTED))).isEqualTo(NOT_NOW);
+        assertThat(CombinedResult.of(List.of(DONE, NOT_NOW)))
+                .isInstanceOf(WriteResult.Unknown.class);
+        assertThat(CombinedResult.of(List.of(NOT_NOW, UNKNOWN)))
                 .isInstanceOf(WriteResult.Unknown.class);
     }
 

@@ -79,7 +79,7 @@ class RealLeaderWriterTest {
                         LEADER,
                         new RegistryCommand.PutInstance(instance),
                         new WriteOrigin(WriteOrigin.Kind.CLIENT, UpgradeState.START.epoch()))
-                .thenApply(CommandForm.Result::result);
+                .thenApply(CommandCodec.Result::result);
     }
 
     private final class Leader implements RealLeader {
@@ -90,7 +90,7 @@ class RealLeaderWriterTest {
 
         @Override
         public CompletableFuture<WriteResult> write(
-                String leader, Plan.Piece piece, WriteOrigin origin) {
+                String leader, WritePlan.Piece piece, WriteOrigin origin) {
             nowNanos += eachWrite.toNanos();
             stored.put(
                     piece.key(),

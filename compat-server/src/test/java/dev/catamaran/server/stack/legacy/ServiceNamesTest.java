@@ -20,7 +20,7 @@ class ServiceNamesTest {
 
     @Test
     void ofRealServersTheCatalogTellsTheGroups() {
-        answers.put(RaftCalls.NAMES, "{\"services\":{\"public\":[\"late\",\"\u8ba2\u5355\"]}}");
+        answers.put(RaftTransport.NAMES, "{\"services\":{\"public\":[\"late\",\"\u8ba2\u5355\"]}}");
         answers.put(PAGE + 1, page(3, service("A", "late"), service("B", "late")));
         answers.put(PAGE + 2, page(3, service("DEFAULT_GROUP", "\u8ba2\u5355")));
 
@@ -34,7 +34,7 @@ class ServiceNamesTest {
 
     @Test
     void oursNameTheGroupsThemselves() {
-        answers.put(RaftCalls.NAMES, "{\"services\":{\"public\":[\"G@@a\"],\"dev\":[]}}");
+        answers.put(RaftTransport.NAMES, "{\"services\":{\"public\":[\"G@@a\"],\"dev\":[]}}");
 
         assertThat(read().orElseThrow().services())
                 .containsExactly(ServiceKey.of("public", "G", "a"));
@@ -43,9 +43,9 @@ class ServiceNamesTest {
     @Test
     void whoDoesNotTellAllHasToldNothing() {
         assertThat(read()).isEmpty();
-        answers.put(RaftCalls.NAMES, "{}");
+        answers.put(RaftTransport.NAMES, "{}");
         assertThat(read()).isEmpty();
-        answers.put(RaftCalls.NAMES, "{\"services\":{\"public\":[\"a\"]}}");
+        answers.put(RaftTransport.NAMES, "{\"services\":{\"public\":[\"a\"]}}");
         assertThat(read()).isEmpty();
         answers.put(PAGE + 1, page(2, service("G", "a")));
         answers.put(PAGE + 2, page(2));

@@ -1,0 +1,337 @@
+package dev.catamaran.server.settings;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.server.client.Ipv4Network;
+import dev.catamaran.server.health.CheckReach;
+import dev.catamaran.server.member.ListSource;
+import dev.catamaran.server.member.MemberListText;
+import dev.catamaran.server.member.MemberPlan;
+import dev.catamaran.server.member.lookup.AwaitedFile;
+import dev.catamaran.server.member.lookup.CachedList;
+import dev.catamaran.server.member.lookup.DnsList;
+import dev.catamaran.server.member.lookup.DnsSeededList;
+import dev.catamaran.server.member.lookup.ListFile;
+import dev.catamaran.server.member.lookup.ListLocation;
+import dev.catamaran.server.member.lookup.Lookups;
+import dev.catamaran.server.settings.ServerSettings.Identity;
+import dev.catamaran.server.settings.SettingFormats.Address;
+import dev.catamaran.server.settings.SettingSources.Gathered;
+import dev.catamaran.server.settings.SettingSources.Raw;
+import dev.catamaran.server.stack.jraft.RaftAccess;
+import dev.catamaran.server.stack.jraft.RaftAccess.KeyFile;
+import dev.catamaran.server.stack.legacy.RulesChoice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Turns raw settings into {@link ServerSettings}, or into the list of everything wrong. */
+public final class SettingsReader {
+
+    /** How reading ended. */
+    public sealed interface Reading {
+
+        /** All settings are usable. */
+        record Usable(ServerSettings settings) implements Reading {}
+
+        /** At least one is not; every problem is named. */
+        record Unusable(List<String> problems) implements Reading {}
+    }
+
+    private final Gathered gathered;
+    private final List<String> problems;
+
+    private SettingsReader(Gathered gathered) {
+        this.gathered = gathered;
+        this.problems = new ArrayList<>(gathered.problems());
+    }
+
+    /** Reads all sources; see {@link SettingSources#gather}. */
+    public static Reading read(
+            Map<SettingKey, Raw> commandLine,
+            Map<String, String> set,
+            Map<String, String> properties,
+            Map<String, String> environment) {
+        return new SettingsReader(SettingSources.gather(commandLine, set, properties, environment))
+                .settings();
+    }
+
+    private Reading settings() {
+        Path home = Path.of(text(SettingKey.HOME)).toAbsolutePath().normalize();
+        Address address = address();
+        Optional<ListSource> listSource = listSource(home, address);
+        List<String> members = members(listSource, home, address);
+        RaftAccess raftAccess = raftAccess();
+        String upgradePolicy = choice(SettingKey.UPGRADE_POLICY, "auto", "operator");
+        String downgradePolicy = choice(SettingKey.DOWNGRADE_POLICY, "auto", "operator", "never");
+        MemberPlan plan =
+                new MemberPlan(
+                        address.text(),
+                        named(),
+                        choice(SettingKey.JOIN, "yes", "no").equals("yes"),
+                        raftAccess.tls().isPresent(),
+                        upgradePolicy + "/" + downgradePolicy);
+        problems.addAll(plan.problems(members));
+        ServerSettings settings =
+                new ServerSettings(
+                        home,
+                        address.host(),
+                        address.port(),
+                        members,
+                        plan,
+                        listSource,
+                        duration(SettingKey.LEGACY_LEADER_TIMEOUT),
+                        duration(SettingKey.LEGACY_BEAT_INTERVAL),
+                        legacyRules(),
+                        duration(SettingKey.JRAFT_ELECTION_TIMEOUT),
+                        raftAccess,
+                        duration(SettingKey.WRITE_HOLD),
+                        duration(SettingKey.FENCE_LIMIT),
+                        duration(SettingKey.FULL_PASS_INTERVAL),
+                        duration(SettingKey.REPORT_INTERVAL),
+                        healthChecks(address),
+                        pushNetworks(),
+                        choice(SettingKey.EMPTY_SERVICES, "keep", "remove").equals("remove"),
+                        choice(SettingKey.CONFIG_GROUP, "keep", "give-up").equals("give-up"),
+                        identity(),
+                        upgradePolicy,
+                        downgradePolicy,
+                        targetVersion());
+        if (settings.legacyLeaderTimeout().compareTo(settings.legacyBeatInterval()) <= 0) {
+            problems.add(
+                    SettingKey.LEGACY_LEADER_TIMEOUT.key()
+                            + " must be longer than "
+                            + SettingKey.LEGACY_BEAT_INTERVAL.key());
+        }
+        if (settings.joins()
+                && settings.realServers().isEmpty()
+                && (plan.named().isEmpty() || members.size() == 1)) {
+            problems.add(
+                    SettingKey.JOIN.key()
+                            + " = 'yes' needs real servers to join: name the members that run"
+                            + " Catamaran in "
+                            + SettingKey.PLANNED.key()
+                            + "; the others of the list are real");
+        }
+        return problems.isEmpty()
+                ? new Reading.Usable(settings)
+                : new Reading.Unusable(List.copyOf(problems));
+    }
+
+    /** A member that only this machine can reach is a trial: it disturbs nobody outside of it. */
+    private CheckReach healthChecks(Address self) {
+        return switch (choice(SettingKey.HEALTH_CHECKS, "auto", "all", "off")) {
+            case "all" -> CheckReach.ALL;
+            case "off" -> CheckReach.NONE;
+            default -> CheckReach.isLoopback(self.host()) ? CheckReach.LOOPBACK : CheckReach.ALL;
+        };
+    }
+
+    private List<Ipv4Network> pushNetworks() {
+        List<Ipv4Network> networks = new ArrayList<>();
+        for (String text : text(SettingKey.PUSH_NETWORKS).split(",", -1)) {
+            if (!text.isBlank()) {
+                Ipv4Network.parse(text.strip())
+                        .ifPresentOrElse(
+                                networks::add, () -> bad(SettingKey.PUSH_NETWORKS, text.strip()));
+            }
+        }
+        return List.copyOf(networks);
+    }
+
+    private RulesChoice.Wanted legacyRules() {
+        return switch (choice(SettingKey.LEGACY_RULES, "auto", "own", "shared")) {
+            case "own" -> RulesChoice.Wanted.OWN;
+            case "shared" -> RulesChoice.Wanted.SHARED;
+            default -> RulesChoice.Wanted.AUTO;
+        };
+    }
+
+    private Optional<MemberVersion> targetVersion() {
+        String text = text(SettingKey.TARGET_VERSION).trim();
+        Optional<MemberVersion> version = MemberVersion.parse(text);
+        if (version.isEmpty() && !text.isEmpty()) {
+            bad(SettingKey.TARGET_VERSION, text);
+        }
+        return version;
+    }
+
+    private Address address() {
+        String text = text(SettingKey.ADDRESS);
+        return SettingFormats.address(text)
+                .orElseGet(
+                        () -> {
+                            bad(SettingKey.ADDRESS, text);
+                            return new Address("127.0.0.1", 8848);
+                        });
+    }
+
+    /** Where the list is written that is read again while this member runs. */
+    private Optional<ListSource> listSource(Path home, Address self) {
+        ListFile file = new ListFile(home.resolve("conf").resolve("cluster.conf"), self.port());
+        Optional<Raw> raw = gathered.raw(SettingKey.MEMBERS);
+        if (raw.isEmpty()) {
+
+            return Optional.of(
+                    Files.isRegularFile(file.file()) ? file : new AwaitedFile(file, self.text()));
+        }
+        String place = raw.get().value().trim();
+        if (!ListLocation.isPlace(place)) {
+            return Optional.empty();
+        }
+        Optional<ListSource> source = ListLocation.of(place, self.text(), memberCount(place));
+        if (source.isEmpty() && problems.isEmpty()) {
+            bad(SettingKey.MEMBERS, place);
+        }
+        return source.map(
+                there -> {
+                    CachedList far = new CachedList(there, home, self.port());
+                    return there instanceof DnsList
+                            ? new DnsSeededList(far, home, self.text())
+                            : new Lookups(far, file);
+                });
+    }
+
+    private OptionalInt memberCount(String place) {
+        String text = text(SettingKey.MEMBERS_COUNT);
+        if (text.matches("[1-9]\\d{0,2}")) {
+            return OptionalInt.of(Integer.parseInt(text));
+        }
+        if (!text.isEmpty()) {
+            bad(SettingKey.MEMBERS_COUNT, text);
+        } else if (place.startsWith("dns:")) {
+            problems.add(
+                    SettingKey.MEMBERS_COUNT.key()
+                            + " is not set: DNS leaves out members that are not ready, so say how"
+                            + " many there are at the least");
+        }
+        return OptionalInt.empty();
+    }
+
+    private List<String> members(Optional<ListSource> source, Path home, Address self) {
+        Optional<Raw> raw = gathered.raw(SettingKey.MEMBERS);
+        if (source.isPresent()) {
+            try {
+                String text = source.get().first();
+                List<String> listed =
+                        checked(MemberListText.ofFile(text, self.port(), source.get().toString()));
+                if (listed.equals(List.of(self.text()))) {
+                    return alone(home, self);
+                }
+                boolean allPlanned = text(SettingKey.PLANNED).isBlank();
+                return source.get() instanceof ListFile && allPlanned && problems.isEmpty()
+                        ? CachedList.atStart(listed, CachedList.of(home, self.port()), self.text())
+                        : listed;
+            } catch (IOException e) {
+                problems.add("no member list from " + source.get() + ": " + e.getMessage());
+                return List.of(self.text());
+            }
+        }
+        return raw.isPresent() && !ListLocation.isPlace(raw.get().value().trim())
+                ? checked(raw.get(), SettingKey.MEMBERS)
+                : alone(home, self);
+    }
+
+    /**
+     * A member of several that starts without their list would elect itself, and later win over
+     * them with what it did alone.
+     */
+    private List<String> alone(Path home, Address self) {
+        List<String> last = CachedList.of(home, self.port());
+        if (last.size() > 1 && last.contains(self.text())) {
+            problems.add(
+                    "no list names other members, and this home was used by one of "
+                            + last
+                            + ": put them back into "
+                            + home.resolve("conf").resolve("cluster.conf")
+                            + ", or say --members "
+                            + self.text()
+                            + " if it shall be alone from now on");
+        }
+        return List.of(self.text());
+    }
+
+    /** Members that were named as those of Catamaran; none if all are. */
+    private Set<String> named() {
+        return gathered.raw(SettingKey.PLANNED)
+                .filter(set -> !set.value().isBlank())
+                .map(raw -> Set.copyOf(checked(raw, SettingKey.PLANNED)))
+                .orElse(Set.of());
+    }
+
+    private List<String> checked(Raw raw, SettingKey key) {
+        List<String> texts = Arrays.stream(raw.value().split(",", -1)).map(String::trim).toList();
+        return checked(MemberListText.of(texts, key.key() + " (" + raw.origin() + ")"));
+    }
+
+    private List<String> checked(MemberListText list) {
+        problems.addAll(list.problems());
+        return list.addresses();
+    }
+
+    private Optional<Identity> identity() {
+        String key = text(SettingKey.IDENTITY_KEY);
+        String value = text(SettingKey.IDENTITY_VALUE);
+        if (key.isEmpty() != value.isEmpty()) {
+            problems.add(
+                    SettingKey.IDENTITY_KEY.key()
+                            + " and "
+                            + SettingKey.IDENTITY_VALUE.key()
+                            + " must be set together");
+            return Optional.empty();
+        }
+        return key.isEmpty() ? Optional.empty() : Optional.of(new Identity(key, value));
+    }
+
+    private RaftAccess raftAccess() {
+        boolean membersOnly = choice(SettingKey.JRAFT_CALLERS, "members", "any").equals("members");
+        String keys = text(SettingKey.JRAFT_TLS_KEYS);
+        String password = text(SettingKey.JRAFT_TLS_PASSWORD);
+        if (keys.isEmpty() != password.isEmpty()) {
+            problems.add(
+                    SettingKey.JRAFT_TLS_KEYS.key()
+                            + " and "
+                            + SettingKey.JRAFT_TLS_PASSWORD.key()
+                            + " must be set together");
+        }
+        return new RaftAccess(
+                membersOnly,
+                keys.isEmpty() || password.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new KeyFile(Path.of(keys), Path.of(password))));
+    }
+
+    private Duration duration(SettingKey key) {
+        String text = text(key);
+        return SettingFormats.duration(text)
+                .orElseGet(
+                        () -> {
+                            bad(key, text);
+                            return Duration.ofSeconds(1);
+                        });
+    }
+
+    private String choice(SettingKey key, String... allowed) {
+        String text = text(key);
+        if (!Arrays.asList(allowed).contains(text)) {
+            bad(key, text);
+        }
+        return text;
+    }
+
+    private String text(SettingKey key) {
+        return gathered.raw(key).map(Raw::value).orElse(key.fallback()).trim();
+    }
+
+    private void bad(SettingKey key, String text) {
+        String origin = gathered.raw(key).map(Raw::origin).orElse("default");
+        problems.add(key.key() + " = '" + text + "' (" + origin + ") is not " + key.form());
+    }
+}
