@@ -14,12 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.entity.UrlEncodedFormEntity;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.NameValuePair;
@@ -87,22 +83,10 @@ public final class LiveServer implements AutoCloseable {
     }
 
     private static CloseableHttpClient client() {
-        return HttpClients.custom()
-                .setConnectionManager(
-                        PoolingHttpClientConnectionManagerBuilder.create()
-                                .setMaxConnPerRoute(MAX_CONNECTIONS)
-                                .setMaxConnTotal(MAX_CONNECTIONS)
-                                .setDefaultConnectionConfig(
-                                        ConnectionConfig.custom()
-                                                .setConnectTimeout(CONNECT_LIMIT)
-                                                .setSocketTimeout(ANSWER_LIMIT)
-                                                .build())
-                                .build())
-                .setDefaultRequestConfig(
-                        RequestConfig.custom().setResponseTimeout(ANSWER_LIMIT).build())
+        return new HttpClientFactory(CONNECT_LIMIT, ANSWER_LIMIT)
+                .http1(MAX_CONNECTIONS, MAX_CONNECTIONS)
                 // not a Java client: 1.x lets those update only what exists (legacy-raft 8.1)
                 .setUserAgent("Catamaran-Migrate")
-                .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
                 .build();

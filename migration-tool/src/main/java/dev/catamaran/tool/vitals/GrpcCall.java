@@ -1,6 +1,7 @@
 package dev.catamaran.tool.vitals;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.catamaran.tool.live.HttpClientFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -15,10 +16,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.hc.client5.http.async.methods.SimpleHttpRequest;
 import org.apache.hc.client5.http.async.methods.SimpleHttpResponse;
 import org.apache.hc.client5.http.async.methods.SimpleRequestBuilder;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
-import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.io.CloseMode;
@@ -51,15 +49,8 @@ final class GrpcCall implements AutoCloseable {
 
     GrpcCall() {
         http =
-                HttpAsyncClients.customHttp2()
-                        .setDefaultConnectionConfig(
-                                ConnectionConfig.custom()
-                                        .setConnectTimeout(CONNECT_LIMIT)
-                                        .setSocketTimeout(ANSWER_LIMIT)
-                                        .build())
-                        .setDefaultRequestConfig(
-                                RequestConfig.custom().setResponseTimeout(ANSWER_LIMIT).build())
-                        .disableAutomaticRetries()
+                new HttpClientFactory(CONNECT_LIMIT, ANSWER_LIMIT)
+                        .http2()
                         .disableRedirectHandling()
                         .build();
         http.start();

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.vitals;
 
+import dev.catamaran.tool.live.HttpClientFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,11 +11,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.io.CloseMode;
@@ -31,19 +28,9 @@ public final class HttpLook implements AutoCloseable {
     private static final int MAX_ANSWER = 16 * 1024 * 1024;
 
     private final CloseableHttpClient http =
-            HttpClients.custom()
-                    .setConnectionManager(
-                            PoolingHttpClientConnectionManagerBuilder.create()
-                                    .setDefaultConnectionConfig(
-                                            ConnectionConfig.custom()
-                                                    .setConnectTimeout(CONNECT_LIMIT)
-                                                    .setSocketTimeout(ANSWER_LIMIT)
-                                                    .build())
-                                    .build())
-                    .setDefaultRequestConfig(
-                            RequestConfig.custom().setResponseTimeout(ANSWER_LIMIT).build())
+            new HttpClientFactory(CONNECT_LIMIT, ANSWER_LIMIT)
+                    .http1()
                     .setUserAgent("Catamaran-Doctor")
-                    .disableAutomaticRetries()
                     .disableRedirectHandling()
                     .build();
 

@@ -3,6 +3,7 @@ package dev.catamaran.tool.rehearse.members;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.records.RecordReader;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -13,11 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
@@ -59,20 +56,8 @@ public final class MemberApi implements AutoCloseable {
 
     public MemberApi() {
         this.http =
-                HttpClients.custom()
-                        .setConnectionManager(
-                                PoolingHttpClientConnectionManagerBuilder.create()
-                                        .setMaxConnPerRoute(MAX_CONNECTIONS)
-                                        .setMaxConnTotal(4 * MAX_CONNECTIONS)
-                                        .setDefaultConnectionConfig(
-                                                ConnectionConfig.custom()
-                                                        .setConnectTimeout(CONNECT_LIMIT)
-                                                        .setSocketTimeout(ANSWER_LIMIT)
-                                                        .build())
-                                        .build())
-                        .setDefaultRequestConfig(
-                                RequestConfig.custom().setResponseTimeout(ANSWER_LIMIT).build())
-                        .disableAutomaticRetries()
+                new HttpClientFactory(CONNECT_LIMIT, ANSWER_LIMIT)
+                        .http1(MAX_CONNECTIONS, 4 * MAX_CONNECTIONS)
                         .build();
     }
 

@@ -3,6 +3,7 @@ package dev.catamaran.tool.rehearse.writers;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.HttpClientFactory;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.entity.UrlEncodedFormEntity;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.NameValuePair;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
@@ -52,20 +49,8 @@ final class HttpRegistryClient implements RegistryClient {
 
     HttpRegistryClient() {
         this.http =
-                HttpClients.custom()
-                        .setConnectionManager(
-                                PoolingHttpClientConnectionManagerBuilder.create()
-                                        .setMaxConnPerRoute(MAX_CONNECTIONS_PER_MEMBER)
-                                        .setMaxConnTotal(4 * MAX_CONNECTIONS_PER_MEMBER)
-                                        .setDefaultConnectionConfig(
-                                                ConnectionConfig.custom()
-                                                        .setConnectTimeout(CONNECT_LIMIT)
-                                                        .setSocketTimeout(ANSWER_LIMIT)
-                                                        .build())
-                                        .build())
-                        .setDefaultRequestConfig(
-                                RequestConfig.custom().setResponseTimeout(ANSWER_LIMIT).build())
-                        .disableAutomaticRetries()
+                new HttpClientFactory(CONNECT_LIMIT, ANSWER_LIMIT)
+                        .http1(MAX_CONNECTIONS_PER_MEMBER, 4 * MAX_CONNECTIONS_PER_MEMBER)
                         .disableRedirectHandling()
                         .disableCookieManagement()
                         .build();

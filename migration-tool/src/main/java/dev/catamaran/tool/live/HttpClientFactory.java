@@ -1,0 +1,64 @@
+package dev.catamaran.tool.live;
+
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.async.H2AsyncClientBuilder;
+import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.core5.util.Timeout;
+
+/**
+ * Sets up every HTTP client of the tool. Each client has timeouts and never retries by itself: only
+ * the caller knows whether a request is safe to send twice. Callers add their user agent and their
+ * policy on redirects and cookies to the returned builder.
+ */
+public final class HttpClientFactory {
+
+    private final ConnectionConfig connections;
+    private final RequestConfig requests;
+
+    /**
+     * Creates a factory for clients with these timeouts.
+     *
+     * @param responseTimeout the longest that a server may stay silent during a response
+     */
+    public HttpClientFactory(Timeout connectTimeout, Timeout responseTimeout) {
+        this.connections =
+                ConnectionConfig.custom()
+                        .setConnectTimeout(connectTimeout)
+                        .setSocketTimeout(responseTimeout)
+                        .build();
+        this.requests = RequestConfig.custom().setResponseTimeout(responseTimeout).build();
+    }
+
+    /** A blocking HTTP/1.1 client with the library's small default connection pool. */
+    public HttpClientBuilder http1() {
+        return http1(
+                PoolingHttpClientConnectionManager.DEFAULT_MAX_CONNECTIONS_PER_ROUTE,
+                PoolingHttpClientConnectionManager.DEFAULT_MAX_TOTAL_CONNECTIONS);
+    }
+
+    /** A blocking HTTP/1.1 client with a connection pool of the given size. */
+    public HttpClientBuilder http1(int connectionsPerServer, int connectionsInTotal) {
+        return HttpClients.custom()
+                .setConnectionManager(
+                        PoolingHttpClientConnectionManagerBuilder.create()
+                                .setMaxConnPerRoute(connectionsPerServer)
+                                .setMaxConnTotal(connectionsInTotal)
+                                .setDefaultConnectionConfig(connections)
+                                .build())
+                .setDefaultRequestConfig(requests)
+                .disableAutomaticRetries();
+    }
+
+    /** An asynchronous HTTP/2 client, for gRPC ports. */
+    public H2AsyncClientBuilder http2() {
+        return HttpAsyncClients.customHttp2()
+                .setDefaultConnectionConfig(connections)
+                .setDefaultRequestConfig(requests)
+                .disableAutomaticRetries();
+    }
+}
