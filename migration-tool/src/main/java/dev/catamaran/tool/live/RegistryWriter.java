@@ -2,13 +2,13 @@ package dev.catamaran.tool.live;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.json.FieldJson;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
-import dev.catamaran.tool.records.RecordWriter;
 import dev.failsafe.Failsafe;
 import dev.failsafe.RetryPolicy;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class RegistryWriter {
                 named(ServerCall.of(method, by.service()), record.key())
                         .with("protectThreshold", Float.toString(record.protectThreshold()))
                         .with("metadata", json(record.metadata()))
-                        .with("selector", RecordWriter.selector(record.selector()).toString());
+                        .with("selector", FieldJson.selector(record.selector()).toString());
         return by.namesGrouped()
                 ? call
                 : call.with("ephemeral", Boolean.toString(record.ephemeral()));
@@ -92,7 +92,7 @@ public final class RegistryWriter {
                                                         Boolean.toString(record.useInstancePort()))
                                                 .with(
                                                         "healthChecker",
-                                                        RecordWriter.checker(record.checker())
+                                                        FieldJson.checker(record.checker())
                                                                 .toString())
                                                 .with("metadata", json(record.metadata()))));
         demandDone(reply, record.key().toString());

@@ -1,14 +1,12 @@
 package dev.catamaran.tool.records;
 
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.registry.records.ClusterKey;
+import dev.catamaran.registry.json.RecordJson;
 import dev.catamaran.registry.records.ClusterRecord;
-import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.OverrideRecord;
-import dev.catamaran.registry.records.Selector;
+import dev.catamaran.registry.records.RegistryRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
@@ -16,10 +14,8 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,9 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
  * to {@code GET /catamaran/v1/records}. A service comes before its clusters and instances.
  */
 public final class RecordReader {
-
-    /** What servers of both worlds take for healthy when the checker names no status. */
-    private static final int DEFAULT_RESPONSE = 200;
 
     /** Kind and names of a record come first. */
     private static final int MAX_SHOWN = 120;
@@ -92,27 +85,19 @@ public final class RecordReader {
     }
 
     private void add(JsonNode node, String line) throws IOException {
-        ServiceKey key =
-                new ServiceKey(text(node, "namespace"), text(node, "group"), text(node, "service"));
-        String kind = text(node, "kind");
-        switch (kind) {
-            case RecordForm.SERVICE -> {
-                Draft draft = new Draft(service(key, node), new TreeMap<>(), new TreeMap<>());
-                once(drafts.put(key, draft), line);
-            }
-            case RecordForm.CLUSTER -> {
-                ClusterRecord cluster = cluster(new ClusterKey(key, text(node, "cluster")), node);
-                once(draft(key, line).clusters().put(cluster.key().name(), cluster), line);
-            }
-            case RecordForm.INSTANCE -> {
-                InstanceRecord instance = instance(key, node);
-                once(draft(key, line).instances().put(instance.key(), instance), line);
-            }
-            case RecordForm.OVERRIDE -> {
-                OverrideRecord override = override(key, node);
-                once(overrides.put(override.key(), override), line);
-            }
-            default -> throw new IOException("no such kind of record: " + cut(line));
+        RegistryRecord record =
+                RecordJson.read(node)
+                        .orElseThrow(() -> new IOException("no such kind of record: " + cut(line)));
+        ServiceKey key = record.service();
+        if (record instanceof ServiceRecord service) {
+            once(drafts.put(key, new Draft(service, new TreeMap<>(), new TreeMap<>())), line);
+        } else if (record instanceof ClusterRecord cluster) {
+            once(draft(key, line).clusters().put(cluster.key().name(), cluster), line);
+        } else if (record instanceof InstanceRecord instance) {
+            once(draft(key, line).instances().put(instance.key(), instance), line);
+        } else {
+            OverrideRecord override = (OverrideRecord) record;
+            once(overrides.put(override.key(), override), line);
         }
     }
 
@@ -133,104 +118,5 @@ public final class RecordReader {
     /** Enough to find the line; not more, as a line may hold a password near its end. */
     private static String cut(String line) {
         return line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "…" : line;
-    }
-
-    private static ServiceRecord service(ServiceKey key, JsonNode node) {
-        return new ServiceRecord(
-                key,
-                (float) node.path("protectThreshold").asDouble(),
-                labels(node.path("metadata")),
-                selector(node.path("selector")),
-                node.path("ephemeral").asBoolean(false),
-                extras(node));
-    }
-
-    private static ClusterRecord cluster(ClusterKey key, JsonNode node) {
-        return new ClusterRecord(
-                key,
-                checker(node.path("checker")),
-                node.path("checkPort").asInt(),
-                node.path("useInstancePort").asBoolean(),
-                labels(node.path("metadata")),
-                extras(node));
-    }
-
-    private static InstanceRecord instance(ServiceKey service, JsonNode node) {
-        return new InstanceRecord(
-                instanceKey(service, node),
-                node.path("weight").asDouble(),
-                node.path("enabled").asBoolean(),
-                node.path("healthy").asBoolean(),
-                node.path("ephemeral").asBoolean(),
-                labels(node.path("metadata")),
-                text(node, "instanceId"),
-                extras(node));
-    }
-
-    private static InstanceKey instanceKey(ServiceKey service, JsonNode node) {
-        return new InstanceKey(
-                service, text(node, "ip"), node.path("port").asInt(), text(node, "cluster"));
-    }
-
-    private static OverrideRecord override(ServiceKey service, JsonNode node) {
-        return new OverrideRecord(
-                instanceKey(service, node),
-                node.path("weight").asDouble(),
-                node.path("enabled").asBoolean(),
-                labels(node.path("metadata")));
-    }
-
-    private static LegacyExtras extras(JsonNode node) {
-        return node.has("extras")
-                ? new LegacyExtras(labels(node.path("extras")))
-                : LegacyExtras.NONE;
-    }
-
-    /** The inverse of {@link RecordWriter#selector}; anything that is no label selector is none. */
-    public static Selector selector(JsonNode node) {
-        if (!node.path("type").asString("none").equals("label")) {
-            return new Selector.None();
-        }
-        Set<String> labels = new TreeSet<>();
-        node.path("labels").forEach(label -> labels.add(label.asString()));
-        return new Selector.Label(text(node, "expression"), labels);
-    }
-
-    /**
-     * The inverse of {@link RecordWriter#checker}.
-     *
-     * @throws IllegalArgumentException if there is no such checker, or a field is missing
-     */
-    public static HealthChecker checker(JsonNode node) {
-        String type = text(node, "type");
-        return switch (type) {
-            case "TCP" -> new HealthChecker.Tcp();
-            case "HTTP" ->
-                    new HealthChecker.Http(
-                            node.path("path").asString(""),
-                            node.path("headers").asString(""),
-                            node.path("expectedResponseCode").asInt(DEFAULT_RESPONSE));
-            case "MYSQL" ->
-                    new HealthChecker.Mysql(
-                            node.path("user").asString(""),
-                            node.path("pwd").asString(""),
-                            node.path("cmd").asString(""));
-            case "NONE" -> new HealthChecker.None();
-            default -> throw new IllegalArgumentException("no such checker: " + type);
-        };
-    }
-
-    private static SortedMap<String, String> labels(JsonNode node) {
-        SortedMap<String, String> labels = new TreeMap<>();
-        node.properties().forEach(label -> labels.put(label.getKey(), label.getValue().asString()));
-        return labels;
-    }
-
-    private static String text(JsonNode node, String name) {
-        JsonNode value = node.path(name);
-        if (!value.isString()) {
-            throw new IllegalArgumentException("has no text '" + name + "'");
-        }
-        return value.stringValue();
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.live;
 
 import dev.catamaran.registry.decode.DecodeException;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.json.FieldJson;
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -15,7 +16,6 @@ import dev.catamaran.registry.v1.ServiceJson;
 import dev.catamaran.tool.live.FakeNacos.Answer;
 import dev.catamaran.tool.live.FakeNacos.Kind;
 import dev.catamaran.tool.records.RecordSet;
-import dev.catamaran.tool.records.RecordWriter;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -130,14 +130,14 @@ final class FakePages {
         node.put("serviceName", entry.key().name());
         node.put("protectThreshold", entry.service().protectThreshold());
         node.set("metadata", labels(entry.service().metadata()));
-        node.set("selector", RecordWriter.selector(entry.service().selector()));
+        node.set("selector", FieldJson.selector(entry.service().selector()));
         ObjectNode map = node.putObject("clusterMap");
         clusters(entry)
                 .forEach(
                         (name, cluster) -> {
                             ObjectNode one = map.putObject(name);
                             one.put("clusterName", name);
-                            one.set("healthChecker", RecordWriter.checker(cluster.checker()));
+                            one.set("healthChecker", FieldJson.checker(cluster.checker()));
                             one.put("healthyCheckPort", cluster.checkPort());
                             one.put("useInstancePortForCheck", cluster.useInstancePort());
                             one.set("metadata", labels(cluster.metadata()));
@@ -253,14 +253,14 @@ final class FakePages {
         inner.put("groupName", service.key().group());
         inner.put("protectThreshold", service.protectThreshold());
         inner.set("metadata", labels(service.metadata()));
-        inner.set("selector", RecordWriter.selector(service.selector()));
+        inner.set("selector", FieldJson.selector(service.selector()));
         ArrayNode list = node.putArray("clusters");
         clusters(entry.get())
                 .forEach(
                         (name, cluster) -> {
                             ObjectNode one = list.addObject();
                             one.put("name", name);
-                            one.set("healthChecker", RecordWriter.checker(cluster.checker()));
+                            one.set("healthChecker", FieldJson.checker(cluster.checker()));
                             one.put("defaultPort", 80);
                             one.put("useIPPort4Check", cluster.useInstancePort());
                             one.set("metadata", labels(cluster.metadata()));

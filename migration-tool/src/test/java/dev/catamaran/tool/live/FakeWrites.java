@@ -1,5 +1,6 @@
 package dev.catamaran.tool.live;
 
+import dev.catamaran.registry.json.FieldJson;
 import dev.catamaran.registry.reconcile.TableEdit;
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.ClusterRecord;
@@ -13,7 +14,6 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.FakeNacos.Answer;
 import dev.catamaran.tool.live.FakeNacos.Kind;
-import dev.catamaran.tool.records.RecordReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +88,7 @@ final class FakeWrites {
                                 key,
                                 Float.parseFloat(params.get("protectThreshold")),
                                 labels(params.get("metadata")),
-                                RecordReader.selector(
+                                FieldJson.readSelector(
                                         FakePages.JSON.readTree(params.get("selector"))),
                                 LegacyExtras.NONE)));
         return Answer.ok("ok");
@@ -102,8 +102,13 @@ final class FakeWrites {
                 new RegistryCommand.PutCluster(
                         new ClusterRecord(
                                 new ClusterKey(key, params.get("clusterName")),
-                                RecordReader.checker(
-                                        FakePages.JSON.readTree(params.get("healthChecker"))),
+                                FieldJson.readChecker(
+                                                FakePages.JSON.readTree(
+                                                        params.get("healthChecker")))
+                                        .orElseThrow(
+                                                () ->
+                                                        new IllegalArgumentException(
+                                                                "no such checker")),
                                 Integer.parseInt(params.get("checkPort")),
                                 Boolean.parseBoolean(params.get("useInstancePort4Check")),
                                 labels(params.get("metadata")),

@@ -6,7 +6,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The JSON form of a health checker, the same in 1.x and 2.x (spec: legacy-raft 2.4). */
+/** Reads a stored health checker as leniently as Nacos 1.x does (spec: legacy-raft 2.4). */
 final class CheckerJson {
 
     private static final String WHERE = "healthChecker";
@@ -48,20 +48,5 @@ final class CheckerJson {
                 Json.text(checker, "path", ""),
                 Json.text(checker, "headers", ""),
                 Json.number32(checker, "expectedResponseCode", EXPECTED_CODE));
-    }
-
-    static ObjectNode write(HealthChecker checker) {
-        ObjectNode json = Json.newObject();
-        json.put("type", checker.type());
-        if (checker instanceof HealthChecker.Http http) {
-            json.put("path", http.path());
-            json.put("headers", http.headers());
-            json.put("expectedResponseCode", http.expectedResponseCode());
-        } else if (checker instanceof HealthChecker.Mysql mysql) {
-            json.put("user", mysql.user());
-            json.put("pwd", mysql.pwd());
-            json.put("cmd", mysql.cmd());
-        }
-        return json;
     }
 }

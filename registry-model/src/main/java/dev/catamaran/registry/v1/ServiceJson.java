@@ -2,6 +2,7 @@ package dev.catamaran.registry.v1;
 
 import dev.catamaran.registry.decode.DecodeException;
 import dev.catamaran.registry.decode.Decoded;
+import dev.catamaran.registry.json.FieldJson;
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.HealthChecker;
@@ -200,7 +201,7 @@ public final class ServiceJson {
         put(json, record.extras(), "owners", "[]");
         put(json, record.extras(), "resetWeight", "false");
         put(json, record.extras(), "enabled", "true");
-        json.set(SELECTOR, selector(record.selector()));
+        json.set(SELECTOR, FieldJson.selector(record.selector()));
         if (record.selector() instanceof Selector.None) {
             put(json, record.extras(), SELECTOR);
         }
@@ -217,7 +218,7 @@ public final class ServiceJson {
         ObjectNode json = Json.newObject();
         json.put("serviceName", record.service().grouped());
         json.put("name", record.key().name());
-        json.set(CHECKER, CheckerJson.write(record.checker()));
+        json.set(CHECKER, FieldJson.checker(record.checker()));
         if (record.checker() instanceof HealthChecker.None) {
             put(json, record.extras(), CHECKER);
         }
@@ -232,18 +233,6 @@ public final class ServiceJson {
         put(json, record.extras(), "submask");
         json.put("defCkport", record.checkPort());
         put(json, record.extras(), "defIPPort", Integer.toString(record.checkPort()));
-        return json;
-    }
-
-    private static ObjectNode selector(Selector selector) {
-        ObjectNode json = Json.newObject();
-        if (selector instanceof Selector.Label label) {
-            json.put("type", "label");
-            json.put("expression", label.expression());
-            label.labels().forEach(json.putArray("labels")::add);
-        } else {
-            json.put("type", "none");
-        }
         return json;
     }
 
