@@ -45,12 +45,7 @@ final class HomeInspecting {
         this.data = data;
         this.rocks = rocks;
         this.files = LegacyFiles.of(data);
-        this.replays =
-                new Replays(
-                        new InstancesReplay(),
-                        new ServicesReplay(),
-                        new OverridesReplay(),
-                        new KeyValueReplay(files.datums()));
+        this.replays = new Replays(files.datums());
     }
 
     HomeInspection run(Path scratch) throws IOException {
@@ -235,7 +230,7 @@ final class HomeInspecting {
         return Optional.of(
                 new StackRecords(
                         StackRecords.Stack.JRAFT,
-                        RecordSet.of(replays.table(), replays.overrides().overrides()),
+                        RecordSet.of(replays.table(), replays.overrides().records()),
                         Optional.empty(),
                         progress(group -> !group.equals(BatchRequests.GROUP)),
                         false));

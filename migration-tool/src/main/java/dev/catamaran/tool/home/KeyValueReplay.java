@@ -1,10 +1,10 @@
 package dev.catamaran.tool.home;
 
 import com.alibaba.nacos.consistency.entity.WriteRequest;
-import dev.catamaran.registry.decode.DecodeException;
+import dev.catamaran.registry.replay.GroupUpdates;
+import dev.catamaran.registry.replay.KeyValueUpdate;
 import dev.catamaran.registry.v1.BatchRequests;
 import dev.catamaran.registry.v1.LegacyDatum;
-import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.StoredDatums;
 import dev.catamaran.registry.v2.SnapshotArchive;
 import java.nio.charset.StandardCharsets;
@@ -72,24 +72,10 @@ final class KeyValueReplay implements GroupReplay {
 
     @Override
     public void apply(WriteRequest request) {
-        byte[] data = request.getData().toByteArray();
-        switch (request.getOperation()) {
-            case BatchRequests.WRITE -> {
-                BatchRequests.Logged<LegacyDatum> written =
-                        BatchRequests.decodeLoggedWrite(data).orThrow();
-                written.legal().forEach(datum -> datums.put(datum.key(), datum));
-                written.illegal().forEach(this::addIllegal);
-            }
-            case BatchRequests.DELETE -> {
-                BatchRequests.Logged<LegacyKey> deleted =
-                        BatchRequests.decodeLoggedDelete(data).orThrow();
-                deleted.legal().forEach(key -> datums.remove(key.text()));
-                deleted.illegal().forEach(one -> illegal.remove(one.key()));
-            }
-            default ->
-                    throw new DecodeException(
-                            "has operation " + request.getOperation(), "key-value request");
-        }
+        KeyValueUpdate update = GroupUpdates.keyValues(request).orThrow();
+        update.applyTo(datums);
+        update.written().illegal().forEach(this::addIllegal);
+        update.deleted().illegal().forEach(one -> illegal.remove(one.key()));
     }
 
     /** Also of a snapshot: wherever it stands, it is the group that holds it. */

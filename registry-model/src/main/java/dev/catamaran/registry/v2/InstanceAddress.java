@@ -2,6 +2,7 @@ package dev.catamaran.registry.v2;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
 
 /**
@@ -12,5 +13,10 @@ public record InstanceAddress(ServiceKey service, String ip, int port) {
     public InstanceAddress {
         requireNonNull(service, "service is null");
         requireNonNull(ip, "ip is null");
+    }
+
+    /** The address of the instance with this key. */
+    public static InstanceAddress of(InstanceKey key) {
+        return new InstanceAddress(key.service(), key.ip(), key.port());
     }
 }
