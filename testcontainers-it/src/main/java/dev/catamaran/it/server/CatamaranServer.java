@@ -1,13 +1,14 @@
 package dev.catamaran.it.server;
 
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.rehearse.members.MemberApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A member of ours in the place of a real server.
@@ -71,11 +72,16 @@ public record CatamaranServer(LaunchSpec launch, List<String> options) implement
 
     @Override
     public Optional<String> whyNotUp(Seat seat, NacosApi api) {
-        try (MemberApi member = new MemberApi()) {
-            return member.status(seat.address()).ready()
+        // with logins on, only an admin or a member may read the status
+        try (NacosApi member = new NacosApi(seat.address())) {
+            NacosApi.Reply status = member.getAsMember("/catamaran/v1/status");
+            if (!status.isOk()) {
+                return Optional.of(seat.address() + " answered " + status);
+            }
+            return JsonMapper.shared().readTree(status.text()).path("ready").asBoolean(false)
                     ? Optional.empty()
                     : Optional.of(seat.address() + " is not ready");
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

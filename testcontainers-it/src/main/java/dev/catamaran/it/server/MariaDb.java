@@ -76,6 +76,8 @@ public final class MariaDb implements AutoCloseable {
                         "--port=" + port,
                         "--bind-address=127.0.0.1",
                         "--skip-name-resolve",
+                        // the zone of the JDBC URL: Nacos 1.x stamps rows itself, 2.4 on with NOW()
+                        "--default-time-zone=+00:00",
                         // relative to the data folder: the path of a socket has a short limit
                         "--socket=socket",
                         "--innodb-flush-log-at-trx-commit=0",
@@ -166,6 +168,17 @@ public final class MariaDb implements AutoCloseable {
                 USER,
                 "db.password",
                 password);
+    }
+
+    /** Runs statements in a database that exists. */
+    void execute(String name, String sql) throws IOException {
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement()) {
+            connection.setCatalog(name);
+            statement.execute(sql);
+        } catch (SQLException e) {
+            throw new IOException("cannot run " + sql + " in " + name + ": " + e, e);
+        }
     }
 
     @Override

@@ -61,6 +61,7 @@ public final class NacosApi implements AutoCloseable {
 
     private final String address;
     private final CloseableHttpClient http;
+    private volatile Map<String, String> credentials = Map.of();
 
     /** Speaks to the server at {@code ip:port}. */
     public NacosApi(String address) {
@@ -88,8 +89,13 @@ public final class NacosApi implements AutoCloseable {
         return address;
     }
 
+    /** Sends this access token from now on, except in the calls that are made as a member. */
+    public void useToken(String token) {
+        credentials = Map.of("Authorization", "Bearer " + token);
+    }
+
     /**
-     * Reads {@code path} below {@code /nacos}.
+     * Reads {@code path} below {@code /nacos}; a path below {@code /catamaran/} is taken as it is.
      *
      * @throws IOException if no answer came
      */
@@ -127,7 +133,20 @@ public final class NacosApi implements AutoCloseable {
      */
     public Reply send(String method, String path, Map<String, String> parameters)
             throws IOException {
+        return send(method, path, parameters, Map.of());
+    }
+
+    /**
+     * The same with these headers.
+     *
+     * @throws IOException if no answer came: it may have been done all the same
+     */
+    public Reply send(
+            String method, String path, Map<String, String> parameters, Map<String, String> headers)
+            throws IOException {
         HttpUriRequestBase request = new HttpUriRequestBase(method, uri(path, parameters));
+        credentials.forEach(request::setHeader);
+        headers.forEach(request::setHeader);
         if (!method.equals("GET") && !method.equals("DELETE")) {
             request.setEntity(new StringEntity("", StandardCharsets.UTF_8));
         }
@@ -141,13 +160,15 @@ public final class NacosApi implements AutoCloseable {
      */
     public Reply post(String path, String json) throws IOException {
         HttpUriRequestBase request = new HttpUriRequestBase("POST", uri(path, Map.of()));
+        credentials.forEach(request::setHeader);
         request.setEntity(new StringEntity(json, ContentType.APPLICATION_JSON));
         return http.execute(request, NacosApi::reply);
     }
 
     private URI uri(String path, Map<String, String> parameters) {
         try {
-            URIBuilder uri = new URIBuilder("http://" + address + "/nacos" + path);
+            String context = path.startsWith("/catamaran/") ? "" : "/nacos";
+            URIBuilder uri = new URIBuilder("http://" + address + context + path);
             parameters.forEach(uri::addParameter);
             return uri.build();
         } catch (URISyntaxException e) {

@@ -32,9 +32,12 @@ public final class NacosClient implements AutoCloseable {
 
     private final String version;
     private final URLClassLoader loader;
+    private final Map<String, String> settings;
     private final Object naming;
 
-    private NacosClient(String version, URLClassLoader loader, Object naming) {
+    private NacosClient(
+            String version, URLClassLoader loader, Map<String, String> settings, Object naming) {
+        this.settings = Map.copyOf(settings);
         this.version = version;
         this.loader = loader;
         this.naming = naming;
@@ -98,10 +101,17 @@ public final class NacosClient implements AutoCloseable {
      */
     public static NacosClient connect(String version, List<String> servers, Path folder)
             throws IOException {
-        List<URL> jars = new ArrayList<>();
-        for (Path jar : ClassPaths.here().of(new Client(version))) {
-            jars.add(url(jar));
-        }
+        return connect(version, servers, folder, Map.of());
+    }
+
+    /**
+     * The same with further properties of the client, such as {@code username}.
+     *
+     * @throws ReleaseUnavailable if its jars cannot be had
+     */
+    public static NacosClient connect(
+            String version, List<String> servers, Path folder, Map<String, String> settings)
+            throws IOException {
         // read once by whichever client is loaded first
         System.setProperty("JM.LOG.PATH", folder.toString());
         System.setProperty("JM.SNAPSHOT.PATH", folder.toString());
@@ -112,15 +122,22 @@ public final class NacosClient implements AutoCloseable {
         } else {
             System.clearProperty(LOCAL_IP);
         }
-        URLClassLoader loader =
-                new URLClassLoader(
-                        version, jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        URLClassLoader loader = newLoader(version);
         try {
-            return create(version, loader, servers);
+            return create(version, loader, servers, settings);
         } catch (IOException e) {
             loader.close();
             throw e;
         }
+    }
+
+    static URLClassLoader newLoader(String version) throws IOException {
+        List<URL> jars = new ArrayList<>();
+        for (Path jar : ClassPaths.here().of(new Client(version))) {
+            jars.add(url(jar));
+        }
+        return new URLClassLoader(
+                version, jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
     /**
@@ -128,21 +145,40 @@ public final class NacosClient implements AutoCloseable {
      * client's classes, so it starts in milliseconds; either may be closed first.
      */
     public NacosClient another(List<String> servers) throws IOException {
-        return create(version, loader, servers);
+        return create(version, loader, servers, settings);
     }
 
-    private static NacosClient create(String version, URLClassLoader loader, List<String> servers)
+    private static NacosClient create(
+            String version,
+            URLClassLoader loader,
+            List<String> servers,
+            Map<String, String> settings)
             throws IOException {
-        Properties settings = new Properties();
-        settings.setProperty("serverAddr", String.join(",", servers));
-        Object naming =
+        return new NacosClient(
+                version,
+                loader,
+                settings,
+                service("createNamingService", loader, servers, settings));
+    }
+
+    /** Calls a method of {@code NacosFactory}. */
+    static Object service(
+            String factoryMethod,
+            ClassLoader loader,
+            List<String> servers,
+            Map<String, String> settings)
+            throws IOException {
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        properties.setProperty("serverAddr", String.join(",", servers));
+        Object service =
                 inside(
                         loader,
                         () ->
                                 loader.loadClass(API + "NacosFactory")
-                                        .getMethod("createNamingService", Properties.class)
-                                        .invoke(null, settings));
-        return new NacosClient(version, loader, requireNonNull(naming, "no client"));
+                                        .getMethod(factoryMethod, Properties.class)
+                                        .invoke(null, properties));
+        return requireNonNull(service, "no client");
     }
 
     private static URL url(Path jar) throws MalformedURLException {
@@ -150,12 +186,12 @@ public final class NacosClient implements AutoCloseable {
     }
 
     /** Something done by reflection. */
-    private interface Call {
+    interface Call {
         Object go() throws ReflectiveOperationException;
     }
 
     /** Clients look for their parts in the loader of the calling thread. */
-    private static Object inside(ClassLoader loader, Call call) throws IOException {
+    static Object inside(ClassLoader loader, Call call) throws IOException {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);

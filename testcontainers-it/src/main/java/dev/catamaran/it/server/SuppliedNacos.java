@@ -97,8 +97,21 @@ public record SuppliedNacos(NacosDistribution distribution, Path java) {
      * @throws IOException if its tables cannot be created
      */
     public SuppliedServer on(MariaDb database) throws IOException {
-        String name = "nacos_" + distribution.version().replaceAll("\\W", "_");
-        return new SuppliedServer(this, database.create(name, distribution.mysqlSchema()));
+        return new SuppliedServer(
+                this, database.create(databaseName(), distribution.mysqlSchema()));
+    }
+
+    /**
+     * Runs statements in the database that {@link #on} has created.
+     *
+     * @throws IOException if one fails
+     */
+    public void execute(MariaDb database, String sql) throws IOException {
+        database.execute(databaseName(), sql);
+    }
+
+    private String databaseName() {
+        return "nacos_" + distribution.version().replaceAll("\\W", "_");
     }
 
     @Override

@@ -19,19 +19,32 @@ import java.util.Properties;
  *
  * @param nacos the distribution and its Java
  * @param settings for its {@code application.properties}, the database's among them
+ * @param heapMb its {@code -Xmx} in MiB, at least 192
  */
-public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings)
+public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings, int heapMb)
         implements ServerKind {
+
+    private static final int HEAP_MB = 384;
 
     public SuppliedServer {
         settings = Map.copyOf(settings);
+    }
+
+    /** A server with a heap that is enough for a few clients. */
+    public SuppliedServer(SuppliedNacos nacos, Map<String, String> settings) {
+        this(nacos, settings, HEAP_MB);
+    }
+
+    /** The same with another heap, in MiB. */
+    public SuppliedServer heap(int megabytes) {
+        return new SuppliedServer(nacos, settings, megabytes);
     }
 
     /** The same with one more setting of {@code application.properties}. */
     public SuppliedServer setting(String key, String value) {
         Map<String, String> more = new HashMap<>(settings);
         more.put(key, value);
-        return new SuppliedServer(nacos, more);
+        return new SuppliedServer(nacos, more, heapMb);
     }
 
     @Override
@@ -64,7 +77,7 @@ public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings)
                         List.of(
                                 nacos.java().toString(),
                                 "-Xms192m",
-                                "-Xmx384m",
+                                "-Xmx" + heapMb + "m",
                                 "-Xss512k",
                                 "-XX:+UseSerialGC",
                                 "-XX:MetaspaceSize=128m",

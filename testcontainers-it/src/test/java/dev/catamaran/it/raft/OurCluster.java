@@ -35,7 +35,7 @@ public final class OurCluster {
      * The same as an operator starts it, not as suites do, whose members are soon gone: both
      * compilers are at work.
      */
-    static CatamaranServer lasting() throws IOException {
+    public static CatamaranServer lasting() throws IOException {
         LaunchSpec quick = kind().launch();
         List<String> flags = new ArrayList<>(quick.jvmOptions());
         flags.remove(LaunchSpec.QUICK);

@@ -64,14 +64,19 @@ final class Applications implements AutoCloseable {
     private boolean churning = true;
 
     /** Registers the providers that stay; {@link #run} starts the rest. */
-    Applications(String version, List<String> servers, Recorder recorder, Path folder)
+    Applications(
+            String version,
+            List<String> servers,
+            Recorder recorder,
+            Path folder,
+            Map<String, String> login)
             throws IOException {
         Witness.part("client " + version);
         this.version = version;
         this.holder = version.startsWith("1.") ? Holder.HEARTBEATS : Holder.CONNECTION;
         this.servers = servers;
         this.recorder = recorder;
-        this.consumer = NacosClient.connect(version, servers, folder);
+        this.consumer = NacosClient.connect(version, servers, folder, login);
         clients.add(consumer);
         for (int i = 0; i < STEADY_CLIENTS; i++) {
             NacosClient client = newClient(servers);

@@ -2,6 +2,7 @@ package dev.catamaran.it.upgrade;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -18,20 +19,44 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class Relay implements Closeable {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final int BIND_TRIES = 50;
 
     private final List<String> addresses = new ArrayList<>();
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private volatile boolean silent;
 
-    /** The client connects to ports {@code portOffset} above those that it is given. */
+    /** The client connects to the ports that it is given, and to those {@code portOffset} above. */
     Relay(List<String> servers, int portOffset) throws IOException {
         for (String server : servers) {
-            int target = Integer.parseInt(server.substring(server.indexOf(':') + 1)) + portOffset;
-            ServerSocket listener = new ServerSocket(0, 0, LOOPBACK);
-            sockets.add(listener);
-            addresses.add("127.0.0.1:" + (listener.getLocalPort() - portOffset));
-            inThread(() -> accept(listener, target));
+            int target = Integer.parseInt(server.substring(server.indexOf(':') + 1));
+            addresses.add("127.0.0.1:" + listenInPair(target, portOffset));
         }
+    }
+
+    /** Returns the lower port, at which a gRPC client logs in over HTTP. */
+    private int listenInPair(int target, int portOffset) throws IOException {
+        for (int tries = 1; ; tries++) {
+            ServerSocket upper = listen(0, target + portOffset);
+            int port = upper.getLocalPort() - portOffset;
+            try {
+                if (portOffset != 0) {
+                    listen(port, target);
+                }
+                return port;
+            } catch (BindException taken) {
+                upper.close();
+                if (tries == BIND_TRIES) {
+                    throw taken;
+                }
+            }
+        }
+    }
+
+    private ServerSocket listen(int port, int target) throws IOException {
+        ServerSocket listener = new ServerSocket(port, 0, LOOPBACK);
+        sockets.add(listener);
+        inThread(() -> accept(listener, target));
+        return listener;
     }
 
     /** What the client is given in place of the servers' addresses. */

@@ -11,6 +11,7 @@ import dev.catamaran.it.upgrade.Recording.Listing;
 import dev.catamaran.it.upgrade.Recording.Role;
 import dev.catamaran.it.upgrade.Recording.Span;
 import dev.catamaran.it.upgrade.Recording.Tenure;
+import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -145,6 +146,21 @@ final class Server {
                 .valueStream()
                 .filter(member -> member.path("state").asString("").equals("UP"))
                 .count();
+    }
+
+    /** Whether it is a member that answers and is in this phase. */
+    boolean isIn(Phase phase) {
+        try {
+            NacosApi.Reply status = api().get("/catamaran/v1/status", Map.of());
+            return status.isOk()
+                    && JsonMapper.shared()
+                            .readTree(status.text())
+                            .path("phase")
+                            .asString("")
+                            .equals(phase.name());
+        } catch (IOException noAnswer) {
+            return false;
+        }
     }
 
     /** Pauses or resumes the expiry and health checks of this Nacos server alone. */

@@ -1,10 +1,11 @@
 package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.raft.HomeOf14;
-import dev.catamaran.it.raft.OurCluster;
+import dev.catamaran.it.server.Addresses;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,6 +32,7 @@ final class UpgradeRun implements AutoCloseable {
     static final int SERVERS = 3;
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration PHASE_LIMIT = Duration.ofMinutes(10);
     private static final Duration POLL_PAUSE = Duration.ofMillis(400);
 
     /** Expiry checks stay paused for this long after the member lists agree. */
@@ -48,6 +51,10 @@ final class UpgradeRun implements AutoCloseable {
     private final ServerCluster cluster;
     private final List<Server> servers;
     private final Path evidence;
+    private final String spareAddress;
+
+    /** The properties with which applications log in; empty while logins are off. */
+    private Map<String, String> login = Map.of();
 
     /**
      * @param evidence where the recording and the servers' logs are kept when the run is closed
@@ -57,12 +64,27 @@ final class UpgradeRun implements AutoCloseable {
         this.evidence = evidence;
         FileSystemUtils.deleteRecursively(evidence);
         Files.createDirectories(evidence);
-        this.cluster = ClusterPlan.of(first, SERVERS).prepare();
+        List<String> addresses = Addresses.free(SERVERS + 1);
+        this.spareAddress = addresses.get(SERVERS);
+        this.cluster = ClusterPlan.of(first, SERVERS).at(addresses.subList(0, SERVERS)).prepare();
         this.servers = cluster.nodes().stream().map(node -> new Server(node, recorder)).toList();
     }
 
-    /** Starts the Nacos 1.x cluster, the persistent writers and the pollers. */
-    void start() throws IOException {
+    List<Server> servers() {
+        return servers;
+    }
+
+    Recorder recorder() {
+        return recorder;
+    }
+
+    /** An address whose ports collide with no server's. */
+    String spareAddress() {
+        return spareAddress;
+    }
+
+    /** Starts the Nacos 1.x cluster. */
+    void startServers() throws IOException {
         log("starting " + first.title());
         for (Server server : servers) {
             server.start();
@@ -75,6 +97,20 @@ final class UpgradeRun implements AutoCloseable {
                     .atMost(LIMIT)
                     .until(() -> cluster.nodes().stream().allMatch(HomeOf14::hasLeft));
         }
+    }
+
+    /** The operator keeps the token of this login through the whole upgrade. */
+    void logIn() {
+        // each server reads the users and roles some seconds after its start
+        for (Server server : servers) {
+            server.api().useToken(Logins.awaitToken(server.api(), Logins.ADMIN));
+            Logins.awaitGrants(server.api());
+        }
+        login = Logins.clientSettings(Logins.APPLICATION);
+    }
+
+    /** Starts the persistent writers and the pollers, once the member lists agree. */
+    void startWritersAndPollers() {
         awaitAgreement();
         background.repeat(Duration.ofSeconds(1), ports::drain);
         for (String service : PersistentWriter.SERVICES) {
@@ -90,7 +126,11 @@ final class UpgradeRun implements AutoCloseable {
         log("starting applications on client " + clientVersion);
         Applications started =
                 new Applications(
-                        clientVersion, cluster.addresses(), recorder, evidence.resolve("clients"));
+                        clientVersion,
+                        cluster.addresses(),
+                        recorder,
+                        evidence.resolve("clients"),
+                        login);
         applications.add(started);
         started.run(background);
         started.setEnabled(false, servers.get(server).api());
@@ -164,8 +204,37 @@ final class UpgradeRun implements AutoCloseable {
     }
 
     void moveTo(Phase phase) {
-        OurCluster.climb(cluster.addresses(), phase);
+        String order =
+                JsonMapper.shared()
+                        .writeValueAsString(
+                                Map.of(
+                                        "to",
+                                        phase.name(),
+                                        "confirm",
+                                        phase == Phase.FINALIZED,
+                                        "reason",
+                                        "test"));
+        await("every member to be in phase " + phase)
+                .atMost(PHASE_LIMIT)
+                .untilAsserted(
+                        () -> {
+                            if (!allAreIn(phase)) {
+                                fail("the last order got " + order(order));
+                            }
+                        });
         log("in phase " + phase);
+    }
+
+    private boolean allAreIn(Phase phase) {
+        return servers.stream().allMatch(server -> server.isIn(phase));
+    }
+
+    private String order(String json) {
+        try {
+            return servers.get(0).api().post("/catamaran/v1/phase", json).toString();
+        } catch (IOException noAnswer) {
+            return noAnswer.toString();
+        }
     }
 
     /** Leaves the cluster alone while applications go on starting and ending. */
@@ -249,7 +318,7 @@ final class UpgradeRun implements AutoCloseable {
         return recording;
     }
 
-    private void log(String what) {
+    void log(String what) {
         System.out.println(Recording.timeOfDay(recorder.now()) + " " + what);
     }
 

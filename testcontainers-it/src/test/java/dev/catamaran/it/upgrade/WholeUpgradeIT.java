@@ -2,12 +2,14 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.it.Distribution;
 import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.MariaDb;
 import dev.catamaran.it.server.NacosClient;
+import dev.catamaran.it.server.NacosCompanion;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.SuppliedNacos;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -51,6 +54,8 @@ class WholeUpgradeIT {
 
     /** With the last two quiet periods, time for Nacos to expire what it wrongly takes for dead. */
     private static final Duration AFTER_LAST_STEP = Duration.ofSeconds(15);
+
+    private static final Duration COMPANION_OUTAGE = Duration.ofSeconds(30);
 
     /** The threads of a client that dies may throw; that is no reason to end a wait. */
     @BeforeAll
@@ -88,40 +93,158 @@ class WholeUpgradeIT {
         try (MariaDb database = MariaDb.start();
                 UpgradeRun run = new UpgradeRun(nacos.on(database), evidence)) {
             ServerKind successor = successor(database);
-            ServerKind member = OurCluster.kind();
+            run.startServers();
             begin(run);
-            run.replace(0, member, () -> run.startApplications(CLIENT_2, 0));
-            run.quiet();
-            for (int i = 1; i < UpgradeRun.SERVERS; i++) {
-                run.replace(i, member, () -> {});
-                run.quiet();
-            }
-            for (Phase phase : List.of(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
-                run.moveTo(phase);
-                run.idle(IN_EACH_PHASE);
-            }
-            run.quiet();
-            for (int i = 0; i < UpgradeRun.SERVERS; i++) {
-                run.replace(i, successor, () -> {});
-                run.quiet();
-            }
+            replaceWithMembers(run, OurCluster.kind(), () -> {});
+            finalizePhases(run);
+            handOver(run, successor);
             run.idle(AFTER_LAST_STEP);
             recording = end(run);
         }
 
+        report(recording, nacos + " to 2.x through Catamaran", violations(recording), evidence);
+        assertNaming(recording, evidence);
+    }
+
+    /** The same upgrade and rules, on one database, with logins on and with config clients. */
+    @ParameterizedTest
+    @MethodSource("nacos1")
+    void configurationAndLoginsLiveThroughTheUpgrade(SuppliedNacos nacos) throws IOException {
+        SuppliedNacos nacos2 = NacosWithMember.suppliedNacos2();
+        Path evidence = evidence("config", nacos);
+        String who = nacos + " to " + nacos2 + " through Catamaran, with logins";
+        Logins logins = new Logins();
+        Recording recording;
+        List<String> configViolations;
+        try (MariaDb database = MariaDb.start()) {
+            SuppliedServer shared = nacos.on(database);
+            nacos.execute(database, Logins.USERS_SQL);
+            ServerKind successor =
+                    logins.requiredBy(new SuppliedServer(nacos2, shared.settings()))
+                            .setting(WARMUP, "true");
+            try (UpgradeRun run = new UpgradeRun(logins.requiredBy(shared), evidence);
+                    NacosCompanion companion =
+                            new NacosCompanion(
+                                    nacos2, run.spareAddress(), evidence.resolve("companion"));
+                    ConfigApplications configs =
+                            new ConfigApplications(
+                                    run.servers(),
+                                    run.recorder(),
+                                    evidence.resolve("config-clients"))) {
+                try {
+                    run.startServers();
+                    run.logIn();
+                    configs.createConfigs();
+                    companion.setUp(
+                            Distribution.here().tool(),
+                            run.servers().get(0).node().home(),
+                            ddl -> nacos.execute(database, ddl));
+                    run.log("starting the companion");
+                    companion.start();
+                    upgradeWithConfiguration(run, companion, configs, successor);
+                } finally {
+                    recording = run.recording();
+                    configViolations =
+                            reportConfig(
+                                    new ConfigJudge(configs.recording(), recording), who, evidence);
+                    report(recording, who, violations(recording), evidence);
+                }
+            }
+        }
+
+        assertThat(configViolations.stream().limit(20))
+                .as("the first of %d violations; all are in %s", configViolations.size(), evidence)
+                .isEmpty();
+        assertNaming(recording, evidence);
+    }
+
+    private static void upgradeWithConfiguration(
+            UpgradeRun run,
+            NacosCompanion companion,
+            ConfigApplications configs,
+            ServerKind successor)
+            throws IOException {
+        configs.startOperator();
+        configs.startClient(CLIENT_1);
+        begin(run);
+        ServerKind member =
+                OurCluster.kind().setting("catamaran.config.upstream", companion.upstream());
+        replaceWithMembers(run, member, () -> configs.startClient(CLIENT_2));
+        finalizePhases(run);
+
+        run.log("killing the companion");
+        configs.duringOutage(
+                () -> {
+                    companion.kill();
+                    run.idle(COMPANION_OUTAGE);
+                    companion.start();
+                });
+        run.log("the companion is back");
+        run.idle(Duration.ofMillis(ConfigJudge.RECONNECT_MS));
+        run.quiet();
+
+        handOver(run, successor);
+        run.log("stopping the companion");
+        companion.stop();
+        run.idle(AFTER_LAST_STEP);
+        end(run);
+        configs.finish();
+    }
+
+    private static void replaceWithMembers(
+            UpgradeRun run, ServerKind member, Recorder.Call onceLastIsUp) throws IOException {
+        run.replace(0, member, () -> run.startApplications(CLIENT_2, 0));
+        run.quiet();
+        for (int i = 1; i < UpgradeRun.SERVERS; i++) {
+            run.replace(i, member, i == UpgradeRun.SERVERS - 1 ? onceLastIsUp : () -> {});
+            run.quiet();
+        }
+    }
+
+    private static void finalizePhases(UpgradeRun run) {
+        for (Phase phase : List.of(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
+            run.moveTo(phase);
+            run.idle(IN_EACH_PHASE);
+        }
+        run.quiet();
+    }
+
+    private static void handOver(UpgradeRun run, ServerKind successor) throws IOException {
+        for (int i = 0; i < UpgradeRun.SERVERS; i++) {
+            run.replace(i, successor, () -> {});
+            run.quiet();
+        }
+    }
+
+    private static List<Violation> violations(Recording recording) {
         List<Violation> violations = new ArrayList<>(new EphemeralJudge(recording).violations());
         new PersistentJudge(recording)
                 .losses().stream()
                         .filter(loss -> loss.cause() == Cause.CATAMARAN)
                         .map(Loss::violation)
                         .forEach(violations::add);
-        report(recording, nacos + " to 2.x through Catamaran", violations, evidence);
+        return violations;
+    }
+
+    private static void assertNaming(Recording recording, Path evidence) {
+        List<Violation> violations = violations(recording);
         assertThat(violations.stream().limit(20))
                 .as("the first of %d violations; all are in %s", violations.size(), evidence)
                 .isEmpty();
         assertThat(new Summary(recording).recoveries(Role.CATAMARAN))
                 .as("persistent instances that members showed down and up again")
                 .isPositive();
+    }
+
+    /** Writes the figures and violations of the config clients, and returns the violations. */
+    private static List<String> reportConfig(ConfigJudge judge, String who, Path evidence)
+            throws IOException {
+        List<String> lines = figureLines("configuration, " + who, judge.figures());
+        List<String> violations = judge.violations();
+        judge.lostByStoppingNacos().forEach(late -> lines.add("  NACOS_STOPPING " + late));
+        lines.addAll(violations);
+        Files.write(evidence.resolve("config-result.txt"), lines);
+        return violations;
     }
 
     /** The baseline: Nacos promises less, so only the end state is asserted. */
@@ -133,6 +256,7 @@ class WholeUpgradeIT {
         try (MariaDb database = MariaDb.start()) {
             SuppliedServer server = nacos.on(database);
             try (UpgradeRun run = new UpgradeRun(server, evidence)) {
+                run.startServers();
                 begin(run);
                 for (int i = 0; i < UpgradeRun.SERVERS; i++) {
                     run.replace(i, server, () -> {});
@@ -161,7 +285,7 @@ class WholeUpgradeIT {
     }
 
     private static void begin(UpgradeRun run) throws IOException {
-        run.start();
+        run.startWritersAndPollers();
         run.startApplications(CLIENT_1, 0);
         run.quiet();
     }
@@ -179,18 +303,21 @@ class WholeUpgradeIT {
                 .toAbsolutePath();
     }
 
+    private static List<String> figureLines(String who, Map<String, String> figures) {
+        List<String> lines = new ArrayList<>(List.of(who));
+        figures.forEach(
+                (title, value) -> {
+                    Witness.figure(title, who, value);
+                    lines.add("  " + title + ": " + value);
+                });
+        lines.forEach(System.out::println);
+        return lines;
+    }
+
     private static void report(
             Recording recording, String who, List<Violation> violations, Path evidence)
             throws IOException {
-        List<String> lines = new ArrayList<>(List.of(who));
-        new Summary(recording)
-                .figures()
-                .forEach(
-                        (title, value) -> {
-                            Witness.figure(title, who, value);
-                            lines.add("  " + title + ": " + value);
-                        });
-        lines.forEach(System.out::println);
+        List<String> lines = figureLines(who, new Summary(recording).figures());
         new PersistentJudge(recording)
                 .losses()
                 .forEach(loss -> lines.add("  " + loss.cause() + " " + loss.violation()));
