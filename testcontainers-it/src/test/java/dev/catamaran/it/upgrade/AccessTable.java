@@ -108,7 +108,7 @@ final class AccessTable {
             GET /v1/ns/service/selector/types
             GET /v1/ns/operator/metrics
             GET /v1/ns/operator/switches
-            PUT /v1/ns/operator/switches?entry=defaultPushCacheMillis&value=10000&debug=true
+            PUT /v1/ns/operator/switches?entry=pushCacheMillis&value=10000&debug=true
             GET /v1/core/cluster/self
             GET /v1/core/cluster/nodes
             GET /v2/core/cluster/node/list
