@@ -48,9 +48,11 @@ public final class NacosConfigClient implements AutoCloseable {
             NacosClient.inside(
                     loader,
                     () -> {
-                        loader.loadClass("com.alibaba.nacos.api.utils.NetUtils")
-                                .getMethod("localIP")
-                                .invoke(null);
+                        if (!version.startsWith("1.")) {
+                            loader.loadClass("com.alibaba.nacos.api.utils.NetUtils")
+                                    .getMethod("localIP")
+                                    .invoke(null);
+                        }
                         return Class.forName(
                                 "com.alibaba.nacos.client.config.impl.LocalConfigInfoProcessor",
                                 true,
