@@ -46,6 +46,7 @@
     <jna.version>5.17.0</jna.version>
     <hessian.version>4.0.66</hessian.version>
     <picocli.version>4.7.7</picocli.version>
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <nacos-client.version>1.4.7</nacos-client.version>
     <nacos-client-2.version>2.5.1</nacos-client-2.version>
     <failsafe.version>3.3.2</failsafe.version>
@@ -78,7 +79,7 @@
 
     <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
          Add every new package: separate the names with | and use no spaces or line breaks. -->
-    <nullaway.packages>registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.rehearse.applications|registry.json|registry.replay</nullaway.packages>
+    <nullaway.packages>server.auth|server.relay|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.rehearse.applications|registry.json|registry.replay</nullaway.packages>
     <lint.args>-Xlint:all,-processing,-serial,-classfile,-path</lint.args>
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</errorprone.args>
     <!-- NullAway would check every @NullMarked package, so all that are not listed above are
@@ -195,6 +196,11 @@
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
         <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

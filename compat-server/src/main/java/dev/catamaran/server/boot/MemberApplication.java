@@ -47,6 +47,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
     MeterBeans.class,
     LeaseBeans.class,
     NamingBeans.class,
+    RelayBeans.class,
     WebBeans.class
 })
 @ComponentScan(
@@ -96,6 +97,22 @@ class MemberApplication {
         application.addInitializers(
                 context -> {
                     ready.notes().forEach(LOG::info);
+                    if (!settings.ignoredKeys().isEmpty()) {
+                        LOG.info("nacos-settings-ignored keys={}", settings.ignoredKeys());
+                    }
+                    // above the environment, where the official image has these for Nacos
+                    context.getEnvironment()
+                            .getPropertySources()
+                            .addFirst(
+                                    new org.springframework.core.env.MapPropertySource(
+                                            "address",
+                                            Map.of(
+                                                    "server.address",
+                                                    settings.ip(),
+                                                    "server.port",
+                                                    settings.port(),
+                                                    "server.servlet.context-path",
+                                                    "")));
                     GenericApplicationContext beans = (GenericApplicationContext) context;
                     beans.registerBean(ServerSettings.class, () -> settings);
                     beans.registerBean(StartChecks.Outcome.Ready.class, () -> ready);
@@ -116,8 +133,8 @@ class MemberApplication {
 
     private static Map<String, Object> properties(ServerSettings settings) {
         Map<String, Object> properties = new HashMap<>();
-        properties.put("server.address", settings.ip());
-        properties.put("server.port", settings.port());
+        // a member started in a Nacos folder must not take its application.properties for Spring's
+        properties.put("spring.config.location", "optional:classpath:/no-application.properties");
         properties.put("server.shutdown", "graceful");
         properties.put("spring.lifecycle.timeout-per-shutdown-phase", "3s");
         // keys of a batch of 50 services travel in one URL (spec: legacy-raft 9.3)

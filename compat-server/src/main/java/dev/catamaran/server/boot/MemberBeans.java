@@ -1,5 +1,6 @@
 package dev.catamaran.server.boot;
 
+import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.grpc.ConnectionBalancer;
 import dev.catamaran.server.grpc.ServerRequestHandler;
 import dev.catamaran.server.lease.distro.GrpcDistroImporter;
@@ -20,6 +21,7 @@ import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.Strangers;
 import dev.catamaran.server.member.lookup.CachedList;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.relay.NoticeForwarder;
 import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.JRaftServer;
@@ -183,8 +185,8 @@ class MemberBeans {
     }
 
     @Bean
-    OutOfService outOfService(MemberList list, MemberRoster roster) {
-        return new OutOfService(list, roster.agreement()::unlistedBy);
+    OutOfService outOfService(MemberList list, MemberRoster roster, Authenticator authenticator) {
+        return new OutOfService(list, roster.agreement()::unlistedBy, authenticator::whyNotReady);
     }
 
     private static Belonging belonging(HomeCluster cluster, LegacyStack legacy, JRaftServer jraft) {
@@ -219,9 +221,15 @@ class MemberBeans {
             ServerSettings settings,
             MemberRoster roster,
             GrpcDistroImporter distro,
-            ConnectionBalancer balancer) {
+            ConnectionBalancer balancer,
+            NoticeForwarder notices) {
         return new RpcPort(
-                new ServerRequestHandler(roster, settings.identityHeaders(), distro, balancer));
+                new ServerRequestHandler(
+                        roster,
+                        settings.identityHeaders(),
+                        distro,
+                        balancer,
+                        notices::toCompanions));
     }
 
     @Bean

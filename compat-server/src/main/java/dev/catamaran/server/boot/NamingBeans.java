@@ -1,5 +1,6 @@
 package dev.catamaran.server.boot;
 
+import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.client.ClientConnections;
 import dev.catamaran.server.client.ClientDirectory;
 import dev.catamaran.server.client.PushService;
@@ -23,6 +24,7 @@ import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.naming.StackRegistry;
+import dev.catamaran.server.relay.GrpcRelay;
 import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.jraft.JRaftServer;
@@ -157,8 +159,13 @@ class NamingBeans {
 
     @Bean
     RpcPort clientPort(
-            NamingService naming, ClientConnections connections, OutOfService outOfService) {
-        return new RpcPort(new ClientRequestHandler(naming, connections, outOfService));
+            NamingService naming,
+            ClientConnections connections,
+            OutOfService outOfService,
+            Authenticator authenticator,
+            GrpcRelay relay) {
+        return new RpcPort(
+                new ClientRequestHandler(naming, connections, outOfService, authenticator, relay));
     }
 
     @Bean

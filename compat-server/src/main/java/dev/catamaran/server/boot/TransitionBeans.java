@@ -2,6 +2,7 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.judgement.Judge;
 import dev.catamaran.judgement.JudgeSettings;
+import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.server.client.PushService;
 import dev.catamaran.server.lease.LeaseService;
@@ -22,6 +23,7 @@ import dev.catamaran.server.ops.QuarantineWatch;
 import dev.catamaran.server.ops.StatusReport;
 import dev.catamaran.server.ops.UpgradeMetrics;
 import dev.catamaran.server.proof.CopiesCheck;
+import dev.catamaran.server.relay.UpstreamWatch;
 import dev.catamaran.server.settings.IdentityKind;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.ServerSettings.Identity;
@@ -196,14 +198,20 @@ class TransitionBeans {
     }
 
     @Bean
-    Preflight preflight(MemberRoster roster, ServerSettings settings, HandOverCheck handOver) {
+    Preflight preflight(
+            MemberRoster roster,
+            ServerSettings settings,
+            HandOverCheck handOver,
+            UpstreamWatch upstreams,
+            TransitionWatch watch) {
         return new Preflight(
-                roster,
-                settings.identity().map(Identity::kind).orElse(IdentityKind.NONE),
-                roster.agreement()::otherPolicies,
-                roster::otherPlans,
-                roster::configGroup,
-                handOver);
+                        roster,
+                        settings.identity().map(Identity::kind).orElse(IdentityKind.NONE),
+                        roster.agreement()::otherPolicies,
+                        roster::otherPlans,
+                        roster::configGroup,
+                        handOver)
+                .withUpstreams(upstreams, () -> watch.view().upgrade().phase() == Phase.FINALIZED);
     }
 
     @Bean

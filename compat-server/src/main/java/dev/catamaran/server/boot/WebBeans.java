@@ -1,13 +1,18 @@
 package dev.catamaran.server.boot;
 
+import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
+import dev.catamaran.server.relay.HttpRelay;
+import dev.catamaran.server.relay.RelaySettings;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.legacy.RulesKeeper;
 import dev.catamaran.server.transition.HomeCluster;
+import dev.catamaran.server.web.AccessFilter;
 import dev.catamaran.server.web.BodyLimitFilter;
+import dev.catamaran.server.web.ContextPathFilter;
 import dev.catamaran.server.web.MemberFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
 import dev.catamaran.server.web.TrafficFilter;
@@ -15,6 +20,8 @@ import dev.catamaran.server.web.cluster.StackTables;
 import dev.catamaran.server.web.internal.UndecidedRulesFilter;
 import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.InstanceServlet;
+import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -31,6 +38,60 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 class WebBeans {
 
     @Bean
+    FilterRegistrationBean<ContextPathFilter> contextPathFilter(ServerSettings settings) {
+        String path = settings.relay().contextPath();
+        FilterRegistrationBean<ContextPathFilter> bean =
+                new FilterRegistrationBean<>(new ContextPathFilter(path));
+        bean.setEnabled(!path.equals(RelaySettings.DEFAULT_CONTEXT_PATH));
+        bean.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        bean.setAsyncSupported(true);
+        return bean;
+    }
+
+    /** The container matches these before {@link ContextPathFilter} has run. */
+    private static String[] underBothContextPaths(ServerSettings settings, List<String> paths) {
+        return paths.stream()
+                .flatMap(
+                        path ->
+                                Stream.of(
+                                        path,
+                                        settings.relay().contextPath()
+                                                + path.substring(
+                                                        RelaySettings.DEFAULT_CONTEXT_PATH
+                                                                .length())))
+                .distinct()
+                .toArray(String[]::new);
+    }
+
+    @Bean
+    FilterRegistrationBean<HttpRelay> relayFilter(HttpRelay relay) {
+        FilterRegistrationBean<HttpRelay> bean = new FilterRegistrationBean<>(relay);
+        bean.setDispatcherTypes(
+                jakarta.servlet.DispatcherType.REQUEST, jakarta.servlet.DispatcherType.ASYNC);
+        bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 3);
+        bean.setAsyncSupported(true);
+        return bean;
+    }
+
+    @Bean
+    FilterRegistrationBean<AccessFilter> accessFilter(
+            ServerSettings settings,
+            Authenticator authenticator,
+            MemberList list,
+            @Qualifier("handlerExceptionResolver") HandlerExceptionResolver errors) {
+        FilterRegistrationBean<AccessFilter> bean =
+                new FilterRegistrationBean<>(
+                        new AccessFilter(
+                                authenticator,
+                                settings.identityHeaders(),
+                                () -> list.get().listed(),
+                                errors));
+        bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 4);
+        bean.setAsyncSupported(true);
+        return bean;
+    }
+
+    @Bean
     FilterRegistrationBean<MemberFilter> memberFilter(
             ServerSettings settings, MemberList list, HomeCluster cluster) {
         MemberFilter filter =
@@ -41,7 +102,7 @@ class WebBeans {
                         cluster);
         list.onChange(filter::admit);
         FilterRegistrationBean<MemberFilter> bean = new FilterRegistrationBean<>(filter);
-        bean.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
         bean.setAsyncSupported(true);
         return bean;
     }
@@ -50,7 +111,7 @@ class WebBeans {
     FilterRegistrationBean<BodyLimitFilter> bodyLimitFilter() {
         FilterRegistrationBean<BodyLimitFilter> bean =
                 new FilterRegistrationBean<>(new BodyLimitFilter());
-        bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
+        bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 2);
         bean.setAsyncSupported(true);
         return bean;
     }
@@ -74,29 +135,32 @@ class WebBeans {
     }
 
     @Bean
-    FilterRegistrationBean<TrafficFilter> trafficFilter(PersistentRegistry registry) {
+    FilterRegistrationBean<TrafficFilter> trafficFilter(
+            ServerSettings settings, PersistentRegistry registry) {
         FilterRegistrationBean<TrafficFilter> bean =
                 new FilterRegistrationBean<>(new TrafficFilter(registry::switches));
-        bean.addUrlPatterns("/nacos/v1/ns/*");
+        bean.addUrlPatterns(underBothContextPaths(settings, List.of("/nacos/v1/ns/*")));
         bean.setAsyncSupported(true);
         return bean;
     }
 
     @Bean
     ServletRegistrationBean<InstanceServlet> instanceServlet(
+            ServerSettings settings,
             InstanceController controller,
             DispatcherServlet dispatcher,
             @Qualifier("handlerExceptionResolver") HandlerExceptionResolver errors) {
         return new ServletRegistrationBean<>(
                 new InstanceServlet(controller, dispatcher, errors),
-                InstanceServlet.PATHS.toArray(String[]::new));
+                underBothContextPaths(settings, InstanceServlet.PATHS));
     }
 
     @Bean
-    FilterRegistrationBean<UndecidedRulesFilter> undecidedRulesFilter(RulesKeeper rules) {
+    FilterRegistrationBean<UndecidedRulesFilter> undecidedRulesFilter(
+            ServerSettings settings, RulesKeeper rules) {
         FilterRegistrationBean<UndecidedRulesFilter> bean =
                 new FilterRegistrationBean<>(new UndecidedRulesFilter(rules::isUndecided));
-        bean.addUrlPatterns("/nacos/v1/ns/raft/*");
+        bean.addUrlPatterns(underBothContextPaths(settings, List.of("/nacos/v1/ns/raft/*")));
         bean.setAsyncSupported(true);
         return bean;
     }

@@ -4,12 +4,15 @@ import static dev.catamaran.server.rpc.Replies.error;
 import static dev.catamaran.server.rpc.Replies.ok;
 import static dev.catamaran.server.rpc.Replies.say;
 
+import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.client.ClientConnection;
 import dev.catamaran.server.client.ClientConnections;
 import dev.catamaran.server.client.Subscriber;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.NamingService;
+import dev.catamaran.server.relay.GrpcRelay;
+import dev.catamaran.server.relay.RelayedConnection;
 import dev.catamaran.server.rpc.Desk;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.Replies;
@@ -19,16 +22,29 @@ import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The gRPC port of clients: sets up their connections, and routes their requests by type. */
 public final class ClientRequestHandler implements Desk {
+    private static final int MAX_KEPT_SETUP_BYTES = 4_096;
+
     private final NamingService naming;
     private final ClientConnections connections;
     private final Supplier<Optional<String>> outOfService;
     private final Map<String, Handler> handlers;
+    private final RequestGuard guard;
+    private final GrpcRelay relay;
+
+    /**
+     * The set-ups that name no module. The first configuration request has such a connection
+     * relayed.
+     */
+    private final Map<String, Setup> unlabelled = new ConcurrentHashMap<>();
+
+    private record Setup(Payload request, StreamObserver<Payload> out) {}
 
     /** Answers one type of request on a connection that is set up. */
     @FunctionalInterface
@@ -44,7 +60,10 @@ public final class ClientRequestHandler implements Desk {
     public ClientRequestHandler(
             NamingService naming,
             ClientConnections connections,
-            Supplier<Optional<String>> outOfService) {
+            Supplier<Optional<String>> outOfService,
+            Authenticator authenticator,
+            GrpcRelay relay) {
+        this.relay = relay;
         this.naming = naming;
         this.connections = connections;
         this.outOfService = outOfService;
@@ -63,6 +82,7 @@ public final class ClientRequestHandler implements Desk {
                         "ServiceListRequest", (request, from) -> done(services.list(request)),
                         "SubscribeServiceRequest",
                                 (request, from) -> done(services.subscribe(request, from)));
+        this.guard = new RequestGuard(authenticator, handlers.keySet());
     }
 
     @Override
@@ -77,6 +97,16 @@ public final class ClientRequestHandler implements Desk {
 
     @Override
     public CompletableFuture<Payload> answer(Payload asked, Caller from) {
+        Setup setup =
+                asked.type().startsWith("Config") ? unlabelled.remove(from.connection()) : null;
+        if (setup != null) {
+            connections.closed(from.connection());
+            relay(setup.request(), from, setup.out());
+        }
+        Optional<RelayedConnection> relayed = relay.find(from.connection());
+        if (relayed.isPresent()) {
+            return relayed.get().request(asked);
+        }
         Optional<ClientConnection> connection = connections.heardFrom(from.connection());
         try {
             Optional<String> because = outOfService.get();
@@ -91,8 +121,12 @@ public final class ClientRequestHandler implements Desk {
                 return done(error(Replies.UNKNOWN_CONNECTION, "the connection is not set up"));
             }
             Handler handler = handlers.get(asked.type());
-            return handler == null
-                    ? done(Replies.noHandler(asked.type()))
+            if (handler == null) {
+                return done(Replies.noHandler(asked.type()));
+            }
+            Optional<Payload> refusal = guard.refusal(asked, request);
+            return refusal.isPresent()
+                    ? done(refusal.get())
                     : handler.handle(request, connection.get());
         } catch (ReadView.NotLoaded early) {
             return done(error(Replies.NOT_SERVING, "not now: " + early.getMessage()));
@@ -120,7 +154,21 @@ public final class ClientRequestHandler implements Desk {
     @Override
     public void heard(Payload message, Caller from, StreamObserver<Payload> out) {
         JsonNode said = Replies.read(message.json());
-        if (message.type().equals("ConnectionSetupRequest")) {
+        Optional<RelayedConnection> relayed = relay.find(from.connection());
+        if (relayed.isPresent()) {
+            relayed.get().respond(message);
+        } else if (message.type().equals("ConnectionSetupRequest")) {
+            String module =
+                    said.at("/labels/module").isString()
+                            ? said.at("/labels/module").asString()
+                            : "";
+            if (module.equals("config")) {
+                relay(message, from, out);
+                return;
+            }
+            if (module.isEmpty() && message.json().length <= MAX_KEPT_SETUP_BYTES) {
+                unlabelled.put(from.connection(), new Setup(message, out));
+            }
             setUp(said, from, out);
         } else {
             // everything else on the stream is a response
@@ -130,6 +178,25 @@ public final class ClientRequestHandler implements Desk {
                             connection ->
                                     connection.acknowledged(said.path("requestId").asString("")));
         }
+    }
+
+    /**
+     * Without an upstream the connection is not set up, so its requests get 301 and the client
+     * tries another server. Clients from 2.3 on log the error, and stop waiting for the abilities
+     * on it.
+     */
+    private void relay(Payload setup, Caller from, StreamObserver<Payload> out) {
+        relay.open(from.connection(), setup, out)
+                .ifPresent(
+                        refusal -> {
+                            out.onNext(error(Replies.UNKNOWN_CONNECTION, "not now: " + refusal));
+                            out.onNext(
+                                    say(
+                                            "ConnectResetRequest",
+                                            Forms.JSON
+                                                    .createObjectNode()
+                                                    .put("module", "internal")));
+                        });
     }
 
     /** Clients from 2.3 on wait for the server's abilities, and connect again if none come. */
@@ -152,6 +219,8 @@ public final class ClientRequestHandler implements Desk {
 
     @Override
     public void gone(Caller from) {
+        unlabelled.remove(from.connection());
+        relay.find(from.connection()).ifPresent(RelayedConnection::close);
         connections.closed(from.connection());
     }
 

@@ -16,6 +16,7 @@ import dev.catamaran.server.member.SourceAddress;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.JsonFields;
+import dev.catamaran.server.relay.ChangeNotice;
 import dev.catamaran.server.rpc.Desk;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.transition.Caller;
@@ -24,6 +25,7 @@ import java.security.MessageDigest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,6 +39,7 @@ public final class ServerRequestHandler implements Desk {
     private final Map<String, String> identity;
     private final GrpcDistroImporter distro;
     private final ConnectionBalancer balancer;
+    private final Consumer<ChangeNotice> notices;
 
     /**
      * A handler.
@@ -48,7 +51,9 @@ public final class ServerRequestHandler implements Desk {
             MemberRoster roster,
             Map<String, String> identity,
             GrpcDistroImporter distro,
-            ConnectionBalancer balancer) {
+            ConnectionBalancer balancer,
+            Consumer<ChangeNotice> notices) {
+        this.notices = notices;
         this.balancer = balancer;
         this.distro = distro;
         this.roster = requireNonNull(roster, "roster is null");
@@ -88,9 +93,10 @@ public final class ServerRequestHandler implements Desk {
                                             .put("connectionId", from.connection())
                                             .put("supportAbilityNegotiation", false));
                     case "HealthCheckRequest" -> say("HealthCheckResponse", ok(message));
-                    // its configurations are not kept here, so nothing here is out of date
-                    case "ConfigChangeClusterSyncRequest" ->
-                            say("ConfigChangeClusterSyncResponse", ok(message));
+                    case "ConfigChangeClusterSyncRequest" -> {
+                        notices.accept(ChangeNotice.of(message));
+                        yield say("ConfigChangeClusterSyncResponse", ok(message));
+                    }
                     case "ServerLoaderInfoRequest" ->
                             say(
                                     "ServerLoaderInfoResponse",

@@ -64,6 +64,7 @@ public final class HttpMemberClient implements MemberClient, AutoCloseable {
     private final Map<String, String> headers;
     private final Supplier<String> cluster;
     private final int longest;
+    private String contextPath = "/nacos";
 
     /**
      * A client; call {@link #start()} before the first request.
@@ -131,6 +132,12 @@ public final class HttpMemberClient implements MemberClient, AutoCloseable {
                         .build();
     }
 
+    /** Sends calls for {@code /nacos} to this context path instead; set it before the start. */
+    public HttpMemberClient withContextPath(String path) {
+        contextPath = path;
+        return this;
+    }
+
     /** Starts the client's threads. */
     public void start() {
         http.start();
@@ -144,8 +151,12 @@ public final class HttpMemberClient implements MemberClient, AutoCloseable {
             String contentType,
             byte[] body,
             Duration timeout) {
+        String target =
+                pathAndQuery.startsWith("/nacos/")
+                        ? contextPath + pathAndQuery.substring("/nacos".length())
+                        : pathAndQuery;
         SimpleRequestBuilder builder =
-                SimpleRequestBuilder.create(method).setUri("http://" + address + pathAndQuery);
+                SimpleRequestBuilder.create(method).setUri("http://" + address + target);
         headers.forEach(builder::setHeader);
         String ownCluster = cluster.get();
         if (!ownCluster.isEmpty()) {
@@ -182,7 +193,7 @@ public final class HttpMemberClient implements MemberClient, AutoCloseable {
     }
 
     /** Whether a failure proves that the other side never got the request. */
-    private static boolean notSent(Exception failure) {
+    public static boolean notSent(Exception failure) {
         return failure instanceof ConnectException
                 || failure instanceof NoRouteToHostException
                 || failure instanceof UnknownHostException

@@ -14,6 +14,7 @@ public final class OutOfService implements Supplier<Optional<String>> {
 
     private final Supplier<Membership> list;
     private final Supplier<List<String>> unlistedBy;
+    private final Supplier<Optional<String>> login;
 
     /**
      * Looks at what is known at each question.
@@ -22,6 +23,19 @@ public final class OutOfService implements Supplier<Optional<String>> {
      * @param unlistedBy other members of ours that go by a list without this one
      */
     public OutOfService(Supplier<Membership> list, Supplier<List<String>> unlistedBy) {
+        this(list, unlistedBy, Optional::empty);
+    }
+
+    /**
+     * The same for a member that may have to check logins.
+     *
+     * @param login why it cannot check them yet
+     */
+    public OutOfService(
+            Supplier<Membership> list,
+            Supplier<List<String>> unlistedBy,
+            Supplier<Optional<String>> login) {
+        this.login = login;
         this.list = requireNonNull(list, "list is null");
         this.unlistedBy = requireNonNull(unlistedBy, "unlistedBy is null");
     }
@@ -39,7 +53,7 @@ public final class OutOfService implements Supplier<Optional<String>> {
         List<String> without = unlistedBy.get();
         // one that struck this member out by mistake is no cluster without it
         return 2 * without.size() <= now.listed().size() - 1
-                ? Optional.empty()
+                ? login.get()
                 : Optional.of(
                         without
                                 + " go by a list without this member "

@@ -3,12 +3,12 @@ package dev.catamaran.server.member;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.Replies;
 import dev.catamaran.server.rpc.RpcPort;
+import dev.catamaran.server.rpc.UnaryCall;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -135,12 +135,7 @@ public final class PeerConnections implements GrpcReports, ServerRpc, AutoClosea
         }
 
         private CompletableFuture<Payload> call(Payload request, Duration timeout) {
-            CallOptions options =
-                    CallOptions.DEFAULT.withDeadlineAfter(
-                            timeout.toMillis(), TimeUnit.MILLISECONDS);
-            Answer answer = new Answer(new CompletableFuture<>());
-            ClientCalls.asyncUnaryCall(channel.newCall(RpcPort.REQUEST, options), request, answer);
-            return answer.said();
+            return UnaryCall.send(channel, request, timeout);
         }
 
         private CompletableFuture<Boolean> report(Payload report, Duration timeout) {
@@ -182,25 +177,6 @@ public final class PeerConnections implements GrpcReports, ServerRpc, AutoClosea
         @Override
         public void onCompleted() {
             channel.shutdownNow();
-        }
-    }
-
-    private record Answer(CompletableFuture<Payload> said) implements StreamObserver<Payload> {
-        @Override
-        public void onNext(Payload response) {
-            said.complete(response);
-        }
-
-        @Override
-        public void onError(Throwable broken) {
-            said.completeExceptionally(broken);
-        }
-
-        @Override
-        public void onCompleted() {
-            if (!said.isDone()) {
-                said.completeExceptionally(new IOException("the call ended without a response"));
-            }
         }
     }
 }

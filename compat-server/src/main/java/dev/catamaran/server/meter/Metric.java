@@ -26,6 +26,14 @@ public enum Metric {
     LEASE_BYTES("lease_bytes", Type.GAUGE, "Estimated heap of all leases and their tombstones"),
     LEASES_LOADED("leases_loaded", Type.GAUGE, "Whether this member knows all ephemeral instances"),
     LEASES_ENDED("leases_ended_total", Type.COUNTER, "Leases that ended on this member, by cause"),
+    UPSTREAM_UP(
+            "upstream_up",
+            Type.GAUGE,
+            "Whether a Nacos server serves configuration to this member"),
+    RELAYED_CALLS(
+            "relayed_calls", Type.GAUGE, "HTTP calls that wait for an upstream, mostly long polls"),
+    RELAYED_CONNECTIONS(
+            "relayed_connections", Type.GAUGE, "gRPC config connections that are relayed"),
     CLIENT_CONNECTIONS("client_connections", Type.GAUGE, "gRPC clients connected to this member"),
     SUBSCRIPTIONS("subscriptions", Type.GAUGE, "Subscriptions at this member, over gRPC and UDP"),
     STACK_READY("stack_ready", Type.GAUGE, "Whether all groups of a stack have a leader"),

@@ -8,7 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Who calls. There is no login yet: the name is what the caller says of itself, and the address is
+ * Who calls. The name is proved by a login, or else what the caller says of itself. The address is
  * that of whoever connected, which may be a proxy.
  */
 public final class Callers {
@@ -18,11 +18,20 @@ public final class Callers {
 
     private static final String NAME = "callerName";
     private static final String ADDRESS = "callerAddress";
+    private static final String PROVED = "callerProved";
     private static final int LONGEST_NAME = 200;
 
     private Callers() {}
 
+    /** Notes the name that the caller has proved. */
+    public static void proved(HttpServletRequest request, String name) {
+        request.setAttribute(PROVED, name);
+    }
+
     public static Caller of(HttpServletRequest request) {
+        if (request.getAttribute(PROVED) instanceof String proved) {
+            return new Caller(name(proved), true, requireNonNull(request.getRemoteAddr()));
+        }
         return new Caller(
                 name(request.getHeader(HEADER)), false, requireNonNull(request.getRemoteAddr()));
     }
@@ -31,7 +40,9 @@ public final class Callers {
     public static Caller told(HttpServletRequest request) {
         String address = request.getParameter(ADDRESS);
         return new Caller(
-                name(request.getParameter(NAME)), false, address == null ? "" : name(address));
+                name(request.getParameter(NAME)),
+                "true".equals(request.getParameter(PROVED)),
+                address == null ? "" : name(address));
     }
 
     /** How a member tells another one of a caller: a query without its question mark. */
@@ -42,7 +53,8 @@ public final class Callers {
                 + "&"
                 + ADDRESS
                 + "="
-                + encoded(caller.address());
+                + encoded(caller.address())
+                + (caller.proved() ? "&" + PROVED + "=true" : "");
     }
 
     /** The caller with the name from an order's text, where it has given no other. */

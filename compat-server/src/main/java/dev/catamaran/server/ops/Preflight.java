@@ -8,11 +8,14 @@ import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.SameMember;
 import dev.catamaran.server.naming.HandOverCheck.Conflicts;
+import dev.catamaran.server.relay.Routing;
+import dev.catamaran.server.relay.Upstream;
 import dev.catamaran.server.settings.IdentityKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,6 +48,7 @@ public final class Preflight {
     private final Supplier<SortedMap<String, List<String>>> otherPlans;
     private final Supplier<ConfigGroup> configGroup;
     private final Supplier<Conflicts> conflicts;
+    private Supplier<List<Finding>> upstream = List::of;
 
     private static MemberVersion version(String text) {
         return MemberVersion.parse(text).orElseThrow();
@@ -86,6 +90,46 @@ public final class Preflight {
      */
     record Finding(String check, String member, String evidence, String danger, String advice) {}
 
+    /**
+     * Also finds the step after which nobody would serve configuration.
+     *
+     * @param finalized whether Nacos servers now come instead of going
+     */
+    public Preflight withUpstreams(Supplier<Routing> routing, BooleanSupplier finalized) {
+        upstream =
+                () ->
+                        finalized.getAsBoolean()
+                                ? List.of()
+                                : lastUpstream(routing.get(), members.planned());
+        return this;
+    }
+
+    static List<Finding> lastUpstream(Routing routing, List<String> planned) {
+        List<Upstream> nacos = routing.servers().stream().filter(Upstream::member).toList();
+        List<Upstream> companions =
+                routing.servers().stream().filter(server -> !server.member()).toList();
+        if (nacos.size() != 1
+                || !planned.contains(nacos.get(0).address())
+                || companions.stream().anyMatch(Upstream::isUp)) {
+            return List.of();
+        }
+        return List.of(
+                new Finding(
+                        "last-config-server",
+                        nacos.get(0).address(),
+                        "it is the last Nacos server in the list, and "
+                                + (companions.isEmpty()
+                                        ? "catamaran.config.upstream is not set"
+                                        : "no companion answers of "
+                                                + companions.stream()
+                                                        .map(Upstream::address)
+                                                        .toList()),
+                        "once it is replaced, nobody can read or write a configuration, log in or"
+                                + " open the console",
+                        "start a companion (catamaran companion) and set catamaran.config.upstream"
+                                + " on every member first, unless the cluster uses none of these"));
+    }
+
     /** By what members show each other that they are members. */
     public IdentityKind identity() {
         return identity;
@@ -121,6 +165,7 @@ public final class Preflight {
         ConfigGroup group = configGroup.get();
         group.voters().keySet().forEach(member -> findings.add(embedded(member, group)));
         findings.addAll(ofServices(conflicts.get()));
+        findings.addAll(upstream.get());
         if (forgetful.isEmpty()) {
             return findings;
         }

@@ -21,13 +21,15 @@ import java.util.Map;
  * @param type simple name of the message
  * @param headers sent beside it
  * @param json the message
+ * @param clientIp the address that a client gives for itself; empty if it gives none
  */
-public record Payload(String type, Map<String, String> headers, byte[] json) {
+public record Payload(String type, Map<String, String> headers, byte[] json, String clientIp) {
 
     private static final int METADATA = 2;
     private static final int BODY = 3;
     private static final int TYPE = 3;
     private static final int HEADERS = 7;
+    private static final int CLIENT_IP = 8;
     private static final int VALUE = 2;
 
     /** How it travels. */
@@ -36,6 +38,11 @@ public record Payload(String type, Map<String, String> headers, byte[] json) {
     public Payload {
         requireNonNull(type, "type is null");
         headers = Map.copyOf(headers);
+    }
+
+    /** A message of a server. */
+    public Payload(String type, Map<String, String> headers, byte[] json) {
+        this(type, headers, json, "");
     }
 
     /** A message without headers. */
@@ -53,6 +60,9 @@ public record Payload(String type, Map<String, String> headers, byte[] json) {
                     .forEach(
                             (name, value) ->
                                     metadata.writeBytes(field(HEADERS, pair(name, value))));
+            if (!payload.clientIp().isEmpty()) {
+                metadata.writeBytes(field(CLIENT_IP, bytes(payload.clientIp())));
+            }
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             all.writeBytes(field(METADATA, metadata.toByteArray()));
             all.writeBytes(field(BODY, field(VALUE, payload.json())));
@@ -112,7 +122,7 @@ public record Payload(String type, Map<String, String> headers, byte[] json) {
     }
 
     private static Payload read(CodedInputStream in) throws IOException {
-        StringBuilder type = new StringBuilder();
+        Map<Integer, String> texts = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         each(
@@ -120,19 +130,23 @@ public record Payload(String type, Map<String, String> headers, byte[] json) {
                 (part, value) -> {
                     CodedInputStream inner = CodedInputStream.newInstance(value);
                     if (part == METADATA) {
-                        each(inner, (number, text) -> metadata(number, text, type, headers));
+                        each(inner, (number, text) -> metadata(number, text, texts, headers));
                     } else if (part == BODY) {
                         each(inner, (number, text) -> body(number, text, json));
                     }
                 });
-        return new Payload(type.toString(), headers, json.toByteArray());
+        return new Payload(
+                texts.getOrDefault(TYPE, ""),
+                headers,
+                json.toByteArray(),
+                texts.getOrDefault(CLIENT_IP, ""));
     }
 
     private static void metadata(
-            int number, byte[] value, StringBuilder type, Map<String, String> headers)
+            int number, byte[] value, Map<Integer, String> texts, Map<String, String> headers)
             throws IOException {
-        if (number == TYPE) {
-            type.append(new String(value, StandardCharsets.UTF_8));
+        if (number == TYPE || number == CLIENT_IP) {
+            texts.put(number, new String(value, StandardCharsets.UTF_8));
         } else if (number == HEADERS) {
             String[] pair = {"", ""};
             each(

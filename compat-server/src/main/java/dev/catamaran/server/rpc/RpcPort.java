@@ -182,7 +182,11 @@ public final class RpcPort implements AutoCloseable {
         @Override
         public void onCompleted() {
             desk.gone(caller);
-            out.onCompleted();
+            try {
+                out.onCompleted();
+            } catch (IllegalStateException endedHere) {
+                LOG.debug("stream-ended-already connection={}", caller.connection());
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import dev.catamaran.judgement.JudgeSettings;
 import dev.catamaran.judgement.JudgeSettings.DowngradePolicy;
 import dev.catamaran.judgement.JudgeSettings.UpgradePolicy;
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.server.auth.AuthSettings;
 import dev.catamaran.server.client.Ipv4Network;
 import dev.catamaran.server.health.CheckReach;
 import dev.catamaran.server.member.HttpMemberClient;
@@ -13,6 +14,7 @@ import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.MemberPlan;
 import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.SelfFacts;
+import dev.catamaran.server.relay.RelaySettings;
 import dev.catamaran.server.stack.jraft.RaftAccess;
 import dev.catamaran.server.stack.legacy.LegacySettings;
 import dev.catamaran.server.stack.legacy.RulesChoice;
@@ -57,6 +59,9 @@ import java.util.function.Supplier;
  * @param upgradePolicy who starts an upgrade: {@code auto} or {@code operator}
  * @param downgradePolicy who may start a downgrade: {@code auto}, {@code operator} or {@code never}
  * @param targetVersion what every planned member must have reached before anything goes up to JRAFT
+ * @param relay where configuration, login and console calls go
+ * @param login what callers are checked against
+ * @param ignoredKeys the keys of the Nacos home that have no effect on a member
  */
 public record ServerSettings(
         Path home,
@@ -81,7 +86,10 @@ public record ServerSettings(
         Optional<Identity> identity,
         String upgradePolicy,
         String downgradePolicy,
-        Optional<MemberVersion> targetVersion) {
+        Optional<MemberVersion> targetVersion,
+        RelaySettings relay,
+        AuthSettings login,
+        List<String> ignoredKeys) {
 
     /**
      * Header pair that proves membership.
@@ -188,7 +196,8 @@ public record ServerSettings(
         Map<String, String> headers = new HashMap<>(identityHeaders());
         // Nacos servers send their version here, and ignore other text (spec: legacy-raft 6.1)
         headers.put("Nacos-Server", "catamaran-" + SelfFacts.VERSION);
-        return new HttpMemberClient(InetAddress.getByName(ip), headers, cluster);
+        return new HttpMemberClient(InetAddress.getByName(ip), headers, cluster)
+                .withContextPath(relay.contextPath());
     }
 
     /** The header by which members identify each other; empty if none is configured. */

@@ -1,6 +1,7 @@
 package dev.catamaran.server.settings;
 
 import dev.catamaran.server.member.MemberListText;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;
@@ -58,6 +59,33 @@ final class SettingFormats {
                                 address.substring(0, colon),
                                 Integer.parseInt(address.substring(colon + 1))))
                 : Optional.empty();
+    }
+
+    /**
+     * The URL of a Nacos server, with its context path and no slash at the end.
+     *
+     * @param contextPath for a URL without a path; a lone slash means the root
+     */
+    static Optional<URI> serverUrl(String text, String contextPath) {
+        Matcher url = Pattern.compile("(https?://[^/?#@]+)((?:/[\\w.-]+)*/?)").matcher(text);
+        if (!url.matches()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                            new URI(
+                                    url.group(1)
+                                            + (url.group(2).isEmpty()
+                                                    ? contextPath
+                                                    : url.group(2).replaceFirst("/$", ""))))
+                    .filter(
+                            uri ->
+                                    uri.getHost() != null
+                                            && uri.getPort() != 0
+                                            && uri.getPort() <= 64_534);
+        } catch (java.net.URISyntaxException malformed) {
+            return Optional.empty();
+        }
     }
 
     /** The known text with the fewest letters to change. */

@@ -29,6 +29,11 @@ public enum SettingKey {
     PUSH_NETWORKS("catamaran.push.networks", "", "IPv4 networks, like 10.0.0.0/8,192.168.1.0/24"),
     EMPTY_SERVICES("catamaran.empty-services", "keep", "keep or remove"),
     CONFIG_GROUP("catamaran.config-group", "keep", "keep or give-up"),
+    CONFIG_UPSTREAM(
+            "catamaran.config.upstream",
+            "",
+            "http://HOST:PORT[/CONTEXT-PATH], several separated by commas"),
+    ADMIN_TOKEN_FILE("catamaran.admin.token-file", "", "a file"),
     IDENTITY_KEY("catamaran.identity.key", "", "a header name"),
     IDENTITY_VALUE("catamaran.identity.value", "", "a secret text"),
     UPGRADE_POLICY("catamaran.upgrade.policy", "operator", "auto or operator"),

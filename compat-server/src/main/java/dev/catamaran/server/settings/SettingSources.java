@@ -1,36 +1,25 @@
 package dev.catamaran.server.settings;
 
+import dev.catamaran.registry.settings.NacosProperties;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Gathers raw settings, the strongest first: command line, environment, {@code
- * HOME/conf/application.properties}. Keys that only a real Nacos knows are left alone, except for
- * the port, the server identity and the source of the member list, which mean the same here.
+ * HOME/conf/application.properties}. What these leave open is taken from the {@link NacosSettings}
+ * of the home.
  */
 public final class SettingSources {
-
-    static final String NACOS_PORT = "server.port";
-    static final String NACOS_LIST = "nacos.member.list";
-    static final String NACOS_LOOKUP = "nacos.core.member.lookup.type";
-    static final String ADDRESS_SERVER = "address.server.";
-    static final String NACOS_IDENTITY_KEY = "nacos.core.auth.server.identity.key";
-    static final String NACOS_IDENTITY_VALUE = "nacos.core.auth.server.identity.value";
 
     /** Variables of the launcher, which the server does not read. */
     private static final Set<String> LAUNCHER_VARIABLES = Set.of("CATAMARAN_JAVA_OPTS");
@@ -50,9 +39,10 @@ public final class SettingSources {
      * What was found.
      *
      * @param values the strongest value of each key
-     * @param problems lines about keys nobody knows
+     * @param problems lines about keys nobody knows; {@code nacos} adds to them as it is read
+     * @param nacos the settings that the home has as a Nacos server's
      */
-    record Gathered(Map<SettingKey, Raw> values, List<String> problems) {
+    record Gathered(Map<SettingKey, Raw> values, List<String> problems, NacosSettings nacos) {
         Optional<Raw> raw(SettingKey key) {
             return Optional.ofNullable(values.get(key));
         }
@@ -83,17 +73,16 @@ public final class SettingSources {
         sources.addEnvironment(environment);
         Raw home = sources.values.get(SettingKey.HOME);
         Path directory = Path.of(home == null ? SettingKey.HOME.fallback() : home.value());
-        Path conf = directory.resolve("conf");
-        Properties file = sources.addFile(conf.resolve("application.properties"));
-        sources.listFromNacos(
-                name ->
-                        Optional.ofNullable(environment.get(name))
-                                .or(() -> Optional.ofNullable(environment.get(variable(name))))
-                                .or(() -> Optional.ofNullable(properties.get(name)))
-                                .orElse(file.getProperty(name, ""))
-                                .trim(),
-                Files.isRegularFile(conf.resolve("cluster.conf")));
-        return new Gathered(Map.copyOf(sources.values), List.copyOf(sources.problems));
+        Map<String, String> files = new HashMap<>();
+        NacosProperties.FILES.forEach(
+                file -> files.putAll(sources.addFile(directory.resolve(file))));
+        NacosSettings nacos =
+                new NacosSettings(
+                        new NacosProperties(files, properties, environment),
+                        environment,
+                        sources.problems);
+        sources.addNacos(nacos, Files.isRegularFile(directory.resolve("conf/cluster.conf")));
+        return new Gathered(Map.copyOf(sources.values), sources.problems, nacos);
     }
 
     private static Map<String, String> ours(Map<String, String> properties) {
@@ -125,80 +114,42 @@ public final class SettingSources {
         }
     }
 
-    /** The name of a key of real servers as a variable of the environment. */
-    private static String variable(String key) {
-        return key.replace('.', '_');
-    }
-
-    /**
-     * The list as real servers are told it: by an address server, or written out (spec:
-     * jraft-groups 6.1). Whoever named no address server has none; real servers would ask one of
-     * their makers.
-     *
-     * @param real the value of a key of real servers, empty text without one
-     * @param hasFile whether there is a {@code cluster.conf}, which is stronger than a written list
-     */
-    private void listFromNacos(UnaryOperator<String> real, boolean hasFile) {
-        String host = real.apply(ADDRESS_SERVER + "domain");
-        if (real.apply(NACOS_LOOKUP).equals("address-server") && !host.isEmpty()) {
-            String port = real.apply(ADDRESS_SERVER + "port");
-            String path = real.apply(ADDRESS_SERVER + "url");
-            String url =
-                    "http://"
-                            + host
-                            + ":"
-                            + (port.isEmpty() ? "8080" : port)
-                            + (path.isEmpty() ? "/nacos/serverlist" : path);
-            values.putIfAbsent(SettingKey.MEMBERS, new Raw(url, ADDRESS_SERVER + "domain"));
-            return;
-        }
-        String list = real.apply(NACOS_LIST);
-        if (!hasFile && !list.isEmpty() && !list.contains("$")) {
-            Raw self = values.get(SettingKey.ADDRESS);
-            String address = self == null ? SettingKey.ADDRESS.fallback() : self.value();
-            String ownPort = address.substring(address.lastIndexOf(':') + 1);
-            String members =
-                    Arrays.stream(list.split(",", -1))
-                            .map(String::trim)
-                            .filter(member -> !member.isEmpty())
-                            .map(member -> member.contains(":") ? member : member + ":" + ownPort)
-                            .collect(Collectors.joining(","));
-            values.putIfAbsent(SettingKey.MEMBERS, new Raw(members, NACOS_LIST));
-        }
-    }
-
-    private Properties addFile(Path file) {
-        Properties properties = new Properties();
+    private Map<String, String> addFile(Path file) {
         if (!Files.isRegularFile(file)) {
-            return properties;
+            return Map.of();
         }
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
+        Map<String, String> entries;
+        try {
+            entries = NacosProperties.parse(Files.readAllBytes(file));
         } catch (IOException | IllegalArgumentException e) {
             problems.add("cannot read " + file + ": " + e.getMessage());
-            return new Properties();
+            return Map.of();
         }
-        for (String key : new TreeSet<>(properties.stringPropertyNames())) {
-            if (key.startsWith(OUR_KEYS)) {
-                add(key, new Raw(properties.getProperty(key).trim(), file.toString()));
-            }
-        }
-        fromNacos(properties, file);
-        return properties;
+        ours(entries).forEach((key, value) -> add(key, new Raw(value.trim(), file.toString())));
+        return entries;
     }
 
-    private void fromNacos(Properties properties, Path file) {
-        String port = properties.getProperty(NACOS_PORT, "").trim();
-        if (!port.isEmpty() && !port.contains("$")) {
-            String origin = NACOS_PORT + " in " + file;
-            values.putIfAbsent(SettingKey.ADDRESS, new Raw("127.0.0.1:" + port, origin));
+    private void addNacos(NacosSettings nacos, boolean hasClusterConf) {
+        if (!values.containsKey(SettingKey.ADDRESS)) {
+            nacos.address().ifPresent(address -> values.put(SettingKey.ADDRESS, address));
         }
-        String key = properties.getProperty(NACOS_IDENTITY_KEY, "").trim();
-        String value = properties.getProperty(NACOS_IDENTITY_VALUE, "").trim();
-        if (!key.isEmpty() && !value.isEmpty() && !values.containsKey(SettingKey.IDENTITY_KEY)) {
-            String origin = NACOS_IDENTITY_KEY + " in " + file;
-            values.put(SettingKey.IDENTITY_KEY, new Raw(key, origin));
-            values.putIfAbsent(SettingKey.IDENTITY_VALUE, new Raw(value, origin));
+        if (!values.containsKey(SettingKey.MEMBERS)) {
+            Raw self = values.get(SettingKey.ADDRESS);
+            String address = self == null ? SettingKey.ADDRESS.fallback() : self.value();
+            nacos.members(hasClusterConf, address.substring(address.lastIndexOf(':') + 1))
+                    .ifPresent(members -> values.put(SettingKey.MEMBERS, members));
+        }
+        if (!values.containsKey(SettingKey.IDENTITY_KEY)) {
+            String origin = "nacos.core.auth.server.identity of the Nacos home";
+            nacos.identity()
+                    .ifPresent(
+                            identity -> {
+                                values.put(
+                                        SettingKey.IDENTITY_KEY, new Raw(identity.key(), origin));
+                                values.putIfAbsent(
+                                        SettingKey.IDENTITY_VALUE,
+                                        new Raw(identity.value(), origin));
+                            });
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.catamaran.server.settings;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.server.client.Ipv4Network;
 import dev.catamaran.server.health.CheckReach;
 import dev.catamaran.server.member.ListSource;
@@ -13,6 +14,7 @@ import dev.catamaran.server.member.lookup.DnsSeededList;
 import dev.catamaran.server.member.lookup.ListFile;
 import dev.catamaran.server.member.lookup.ListLocation;
 import dev.catamaran.server.member.lookup.Lookups;
+import dev.catamaran.server.relay.RelaySettings;
 import dev.catamaran.server.settings.ServerSettings.Identity;
 import dev.catamaran.server.settings.SettingFormats.Address;
 import dev.catamaran.server.settings.SettingSources.Gathered;
@@ -21,6 +23,8 @@ import dev.catamaran.server.stack.jraft.RaftAccess;
 import dev.catamaran.server.stack.jraft.RaftAccess.KeyFile;
 import dev.catamaran.server.stack.legacy.RulesChoice;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +54,7 @@ public final class SettingsReader {
 
     private SettingsReader(Gathered gathered) {
         this.gathered = gathered;
-        this.problems = new ArrayList<>(gathered.problems());
+        this.problems = gathered.problems();
     }
 
     /** Reads all sources; see {@link SettingSources#gather}. */
@@ -79,6 +83,10 @@ public final class SettingsReader {
                         raftAccess.tls().isPresent(),
                         upgradePolicy + "/" + downgradePolicy);
         problems.addAll(plan.problems(members));
+        NacosSettings nacos = gathered.nacos();
+        nacos.refuseTls();
+        Optional<Identity> identity = identity();
+        RelaySettings relay = relay(nacos.contextPath(), members);
         ServerSettings settings =
                 new ServerSettings(
                         home,
@@ -100,10 +108,16 @@ public final class SettingsReader {
                         pushNetworks(),
                         choice(SettingKey.EMPTY_SERVICES, "keep", "remove").equals("remove"),
                         choice(SettingKey.CONFIG_GROUP, "keep", "give-up").equals("give-up"),
-                        identity(),
+                        identity,
                         upgradePolicy,
                         downgradePolicy,
-                        targetVersion());
+                        targetVersion(),
+                        relay,
+                        nacos.auth(
+                                identity.isPresent(),
+                                members.size() > 1 || !relay.companions().isEmpty(),
+                                adminToken()),
+                        nacos.ignoredKeys());
         if (settings.legacyLeaderTimeout().compareTo(settings.legacyBeatInterval()) <= 0) {
             problems.add(
                     SettingKey.LEGACY_LEADER_TIMEOUT.key()
@@ -132,6 +146,63 @@ public final class SettingsReader {
             case "off" -> CheckReach.NONE;
             default -> CheckReach.isLoopback(self.host()) ? CheckReach.LOOPBACK : CheckReach.ALL;
         };
+    }
+
+    private RelaySettings relay(String contextPath, List<String> members) {
+        List<URI> companions = new ArrayList<>();
+        String key = SettingKey.CONFIG_UPSTREAM.key();
+        for (String text : text(SettingKey.CONFIG_UPSTREAM).split(",", -1)) {
+            if (text.isBlank()) {
+                continue;
+            }
+            Optional<URI> url = SettingFormats.serverUrl(text.strip(), contextPath);
+            if (url.isEmpty()) {
+                // the value is not quoted, because a wrong URL may hold a password
+                problems.add(
+                        key
+                                + ": entry "
+                                + (companions.size() + 1)
+                                + " is not "
+                                + SettingKey.CONFIG_UPSTREAM.form()
+                                + ", without user, password or query");
+                break;
+            }
+            if (members.contains(url.get().getAuthority())) {
+                problems.add(
+                        key
+                                + " names "
+                                + url.get().getAuthority()
+                                + ", which is in the member list; name companions only, Nacos"
+                                + " members are found by themselves");
+            }
+            companions.add(url.get());
+        }
+        return new RelaySettings(contextPath, companions);
+    }
+
+    private Optional<String> adminToken() {
+        String file = text(SettingKey.ADMIN_TOKEN_FILE);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        String setting = SettingKey.ADMIN_TOKEN_FILE.key() + " = '" + file + "'";
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            String token = SavedText.decode(in.readNBytes(16_384)).strip();
+            if (token.matches("[!-~]{16,1024}")) {
+                return Optional.of(token);
+            }
+            problems.add(
+                    setting
+                            + " does not hold one token of 16 to 1024 ASCII characters without"
+                            + " spaces; make one with: openssl rand -hex 32");
+        } catch (IOException | java.nio.file.InvalidPathException e) {
+            problems.add(
+                    setting
+                            + " cannot be read ("
+                            + e.getClass().getSimpleName()
+                            + "); name a file that this user may read");
+        }
+        return Optional.empty();
     }
 
     private List<Ipv4Network> pushNetworks() {
@@ -286,6 +357,9 @@ public final class SettingsReader {
                             + SettingKey.IDENTITY_VALUE.key()
                             + " must be set together");
             return Optional.empty();
+        }
+        if (!key.matches("[\\w!#$%&'*+.^`|~-]*")) {
+            bad(SettingKey.IDENTITY_KEY, key);
         }
         return key.isEmpty() ? Optional.empty() : Optional.of(new Identity(key, value));
     }

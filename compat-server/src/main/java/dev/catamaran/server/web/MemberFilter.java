@@ -42,6 +42,7 @@ public final class MemberFilter implements Filter {
                     MemberReporter.PATH,
                     MemberReporter.STATUS_PATH,
                     "/nacos/v1/ns/service/status",
+                    "/nacos/v1/cs/communication/dataChange",
                     "/nacos/v1/ns/distro");
 
     /** What members of the legacy raft may call. */

@@ -9,6 +9,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.auth.NoLogins;
 import dev.catamaran.server.client.ClientConnections;
 import dev.catamaran.server.client.PushService;
 import dev.catamaran.server.lease.LeaseService;
@@ -16,6 +17,8 @@ import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.LoadedLeases;
 import dev.catamaran.server.naming.MemoryRegistry;
 import dev.catamaran.server.naming.NamingService;
+import dev.catamaran.server.relay.GrpcRelay;
+import dev.catamaran.server.relay.Routing;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.RpcCaller;
 import dev.catamaran.server.rpc.RpcPort;
@@ -62,7 +65,14 @@ class ClientPortTest {
     @BeforeEach
     void open() throws IOException {
         int free = RpcCaller.freePort();
-        port = new RpcPort(new ClientRequestHandler(naming, streams, () -> outOfService));
+        port =
+                new RpcPort(
+                        new ClientRequestHandler(
+                                naming,
+                                streams,
+                                () -> outOfService,
+                                NoLogins.authenticator(),
+                                new GrpcRelay(() -> new Routing(List.of(), true, true), null)));
         push.start();
         port.open("127.0.0.1:" + (free - RpcPort.FOR_CLIENTS), RpcPort.FOR_CLIENTS);
         client = new RpcCaller(free);
@@ -134,7 +144,7 @@ class ClientPortTest {
     void refusesWhatItDoesNotKeepWithTheReason() {
         connect("");
 
-        assertThat(ask("ConfigQueryRequest", "").path("errorCode").asInt(0)).isEqualTo(302);
+        assertThat(ask("LockOperationRequest", "").path("errorCode").asInt(0)).isEqualTo(302);
 
         stack.gate((command, origin) -> new WriteResult.NotNow("an election is on"));
         JsonNode later =

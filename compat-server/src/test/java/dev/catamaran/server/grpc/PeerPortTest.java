@@ -26,6 +26,7 @@ import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.ServerRpc;
 import dev.catamaran.server.naming.MemoryRegistry;
 import dev.catamaran.server.naming.ServiceView;
+import dev.catamaran.server.relay.ChangeNotice;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.RpcCaller;
 import dev.catamaran.server.rpc.RpcPort;
@@ -54,6 +55,7 @@ class PeerPortTest {
 
     private static final String REAL = "127.0.0.1:9";
 
+    private final List<ChangeNotice> notices = new CopyOnWriteArrayList<>();
     private MemberRoster roster;
     private RpcPort port;
     private LeaseService leases;
@@ -97,7 +99,7 @@ class PeerPortTest {
         port =
                 new RpcPort(
                         new ServerRequestHandler(
-                                roster, Map.of("key", "secret"), distro, balancer));
+                                roster, Map.of("key", "secret"), distro, balancer, notices::add));
         port.open(self, RpcPort.FOR_SERVERS);
         caller = new RpcCaller(grpc);
     }
@@ -202,6 +204,7 @@ class PeerPortTest {
         String config = "{\"dataId\":\"a\",\"group\":\"b\"}";
         assertThat(json(caller.ask("ConfigChangeClusterSyncRequest", config, Map.of())).toString())
                 .contains("\"resultCode\":200");
+        assertThat(notices).containsExactly(new ChangeNotice("a", "b", "", "", false, "", -1));
     }
 
     @Test

@@ -200,7 +200,8 @@ final class OwnFiles {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(text(home.meta())));
-            return Math.max(0, Long.parseLong(properties.getProperty("term", "").trim()));
+            // Nacos 1.4 creates the file empty, and leaves it so until it has a term
+            return Math.max(0, Long.parseLong(properties.getProperty("term", "0").trim()));
         } catch (IllegalArgumentException e) {
             LOG.warn(
                     "term-broken file={} advice=nothing; the term of this member's last vote"

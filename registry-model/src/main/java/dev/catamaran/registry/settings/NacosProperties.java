@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,7 +93,7 @@ public final class NacosProperties {
     }
 
     /** The keys that the files set. */
-    public SortedSet<String> fileKeys() {
+    public NavigableSet<String> fileKeys() {
         return new TreeSet<>(files.keySet());
     }
 

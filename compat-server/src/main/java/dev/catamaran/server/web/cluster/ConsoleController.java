@@ -6,8 +6,15 @@ import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.relay.Upstream;
+import dev.catamaran.server.relay.UpstreamClient;
+import dev.catamaran.server.relay.UpstreamWatch;
 import dev.catamaran.server.web.Envelope;
 import dev.catamaran.server.web.Responses;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -28,8 +35,16 @@ public final class ConsoleController {
 
     private final Readiness readiness;
     private final MemberDirectory members;
+    private final UpstreamWatch upstreams;
+    private final UpstreamClient client;
 
-    ConsoleController(Readiness readiness, MemberDirectory members) {
+    ConsoleController(
+            Readiness readiness,
+            MemberDirectory members,
+            UpstreamWatch upstreams,
+            UpstreamClient client) {
+        this.upstreams = upstreams;
+        this.client = client;
         this.readiness = requireNonNull(readiness, "readiness is null");
         this.members = requireNonNull(members, "members is null");
     }
@@ -57,9 +72,25 @@ public final class ConsoleController {
                 : Envelope.v2Failed(FAILED, Envelope.SERVER_ERROR, NOT_READY);
     }
 
+    /** The upstream's console reads its own switches here, such as whether to show a login page. */
     @GetMapping("/nacos/v1/console/server/state")
-    ResponseEntity<String> state() {
-        ObjectNode node = Forms.JSON.createObjectNode();
+    CompletableFuture<ResponseEntity<String>> state(HttpServletRequest request) {
+        List<Upstream> servers = upstreams.get().forReads();
+        if (servers.isEmpty() || request.getHeader(UpstreamClient.RELAYED) != null) {
+            return CompletableFuture.completedFuture(withOwnState(Forms.JSON.createObjectNode()));
+        }
+        return client.get(servers.get(0), "/v1/console/server/state", Map.of())
+                .thenApply(
+                        response ->
+                                response.getCode() == OK
+                                        ? Forms.object(UpstreamClient.text(response), "state")
+                                        : Forms.JSON.createObjectNode())
+                .exceptionally(failure -> Forms.JSON.createObjectNode())
+                .thenApply(state -> withOwnState((ObjectNode) state));
+    }
+
+    /** A companion's function mode would hide the console's service pages. */
+    private ResponseEntity<String> withOwnState(ObjectNode node) {
         node.put("standalone_mode", members.addresses().size() == 1 ? "standalone" : "cluster");
         node.putNull("function_mode");
         node.put("version", SelfFacts.SPEAKS);

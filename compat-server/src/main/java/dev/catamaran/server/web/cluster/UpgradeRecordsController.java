@@ -13,6 +13,7 @@ import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceSnapshot;
+import dev.catamaran.server.web.AccessFilter;
 import dev.catamaran.server.web.Responses;
 import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.ServiceController;
@@ -47,7 +48,9 @@ final class UpgradeRecordsController {
     @GetMapping("/service")
     ResponseEntity<String> service(HttpServletRequest request) {
         Params params = new Params(request);
-        return Responses.json(ServiceController.detail(found(table(params), params.service())));
+        return Responses.json(
+                AccessFilter.withoutSecrets(
+                        request, ServiceController.detail(found(table(params), params.service()))));
     }
 
     private static ServiceEntry found(RegistryTable table, ServiceKey key) {

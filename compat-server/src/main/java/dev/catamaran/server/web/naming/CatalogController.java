@@ -8,6 +8,7 @@ import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
+import dev.catamaran.server.web.AccessFilter;
 import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class CatalogController {
         ServiceController.describe(entry, service);
         ArrayNode clusters = node.putArray("clusters");
         Forms.clusters(entry).values().forEach(each -> clusters.add(Forms.catalogued(each)));
-        return Responses.json(node);
+        return Responses.json(AccessFilter.withoutSecrets(request, node));
     }
 
     @GetMapping("/instances")

@@ -20,6 +20,7 @@ import dev.catamaran.server.naming.ServicePage;
 import dev.catamaran.server.naming.ServiceSelector;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.web.AccessFilter;
 import dev.catamaran.server.web.Api;
 import dev.catamaran.server.web.Envelope;
 import dev.catamaran.server.web.Responses;
@@ -187,7 +188,13 @@ public final class ServiceController {
     @GetMapping(SERVICE)
     ResponseEntity<String> show(HttpServletRequest request) {
         return Responses.json(
-                detail(found(naming.view(), new Params(request).service(), naming.generation())));
+                AccessFilter.withoutSecrets(
+                        request,
+                        detail(
+                                found(
+                                        naming.view(),
+                                        new Params(request).service(),
+                                        naming.generation()))));
     }
 
     /** The body of {@code GET /service}. */

@@ -13,6 +13,7 @@ import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServicePage;
 import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceView;
+import dev.catamaran.server.web.AccessFilter;
 import dev.catamaran.server.web.Api;
 import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
@@ -121,7 +122,8 @@ final class V2QueryController {
                                         name,
                                         new ClusterDetail(
                                                 name,
-                                                Forms.checker(cluster.checker()),
+                                                AccessFilter.withoutPassword(
+                                                        request, Forms.checker(cluster.checker())),
                                                 cluster.metadata())));
         boolean ephemeral =
                 entry.instances().isEmpty()

@@ -1,0 +1,28 @@
+package dev.catamaran.server.auth;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a member checks callers against.
+ *
+ * @param enabled whether Nacos's logins are on
+ * @param secrets the token secrets as the home has them, under the old and the new key
+ * @param trustsServerAgent whether a member is known by its user agent, as up to Nacos 1.4.0
+ * @param adminToken the content of {@code catamaran.admin.token-file}
+ */
+public record AuthSettings(
+        boolean enabled,
+        List<String> secrets,
+        boolean trustsServerAgent,
+        Optional<String> adminToken) {
+
+    public AuthSettings {
+        secrets = List.copyOf(secrets);
+    }
+
+    @Override
+    public String toString() {
+        return "AuthSettings[enabled=" + enabled + "]";
+    }
+}

@@ -1,0 +1,21 @@
+package dev.catamaran.server.auth;
+
+import java.util.Optional;
+
+/** Where users, roles and permissions are kept. */
+public interface UserDirectory {
+
+    /** The latest copy of the grants; empty while there is none. */
+    Optional<Grants> grants();
+
+    /** Copies the grants again now unless that was just done. It may block for some seconds. */
+    void refresh();
+
+    /**
+     * Logs a user in. It may block for some seconds.
+     *
+     * @return the user's token
+     * @throws AccessDenied if the password is wrong or nobody can check it
+     */
+    String login(String username, String password);
+}

@@ -1,0 +1,113 @@
+package dev.catamaran.server.relay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.NameValuePair;
+import org.apache.hc.core5.http.message.BasicHeader;
+import org.apache.hc.core5.http.message.BasicHttpRequest;
+import org.apache.hc.core5.http.nio.AsyncRequestProducer;
+import org.apache.hc.core5.http.nio.entity.BasicAsyncEntityProducer;
+import org.apache.hc.core5.http.nio.support.BasicRequestProducer;
+import org.apache.hc.core5.net.WWWFormCodec;
+
+/**
+ * A caller's request as it goes upstream. Query and body stay the bytes that came: Nacos decodes
+ * the listener's field twice, and an import is multipart.
+ *
+ * @param path below the context path
+ * @param query without the question mark; empty if there is none
+ */
+record RelayedRequest(String method, String path, String query, List<Header> headers, byte[] body) {
+
+    private static final Set<String> HOP_BY_HOP =
+            Set.of(
+                    "connection",
+                    "keep-alive",
+                    "proxy-authenticate",
+                    "proxy-authorization",
+                    "proxy-connection",
+                    "te",
+                    "trailer",
+                    "transfer-encoding",
+                    "upgrade",
+                    "http2-settings");
+
+    private static final Set<String> SET_BY_CLIENT = Set.of("host", "content-length", "expect");
+
+    static RelayedRequest of(HttpServletRequest request, String path, byte[] body) {
+        List<Header> headers = new ArrayList<>();
+        for (String name : Collections.list(request.getHeaderNames())) {
+            if (!isHopByHop(name) && !SET_BY_CLIENT.contains(name.toLowerCase(Locale.ROOT))) {
+                Collections.list(request.getHeaders(name))
+                        .forEach(value -> headers.add(new BasicHeader(name, value)));
+            }
+        }
+        // Nacos selects beta content by this address. X-Forwarded-For would outrank a proxy's
+        // X-Real-IP.
+        if (request.getHeader("X-Forwarded-For") == null
+                && request.getHeader("X-Real-IP") == null) {
+            headers.add(new BasicHeader("X-Forwarded-For", request.getRemoteAddr()));
+        }
+        headers.add(new BasicHeader(UpstreamClient.RELAYED, "true"));
+        return new RelayedRequest(
+                request.getMethod(),
+                path,
+                requireNonNullElse(request.getQueryString(), ""),
+                headers,
+                body);
+    }
+
+    static boolean isHopByHop(String header) {
+        return HOP_BY_HOP.contains(header.toLowerCase(Locale.ROOT));
+    }
+
+    String header(String name) {
+        return headers.stream()
+                .filter(header -> header.getName().equalsIgnoreCase(name))
+                .map(Header::getValue)
+                .findFirst()
+                .orElse("");
+    }
+
+    AsyncRequestProducer to(Upstream server) {
+        String target = server.base().getRawPath() + path + (query.isEmpty() ? "" : "?" + query);
+        BasicHttpRequest request =
+                new BasicHttpRequest(
+                        method, UpstreamClient.host(server), target.isEmpty() ? "/" : target);
+        headers.forEach(request::addHeader);
+        return new BasicRequestProducer(
+                request, body.length == 0 ? null : new BasicAsyncEntityProducer(body, null));
+    }
+
+    /** The changes that this write makes; none if it does not show its keys, as an import. */
+    List<ChangeNotice> changes(long nowMs) {
+        boolean isForm = header("Content-Type").startsWith("application/x-www-form-urlencoded");
+        Map<String, String> values = new HashMap<>();
+        for (NameValuePair pair :
+                WWWFormCodec.parse(query + "&" + (isForm ? new String(body, UTF_8) : ""), UTF_8)) {
+            values.putIfAbsent(pair.getName(), requireNonNullElse(pair.getValue(), ""));
+        }
+        if (!values.containsKey("dataId")
+                || Stream.of("import", "clone", "delType").anyMatch(values::containsKey)) {
+            return List.of();
+        }
+        return ChangeNotice.ofWrite(
+                values.getOrDefault("dataId", ""),
+                values.getOrDefault("group", ""),
+                values.getOrDefault(path.startsWith("/v2") ? "namespaceId" : "tenant", ""),
+                values.getOrDefault("tag", ""),
+                !header("betaIps").isBlank() || "true".equals(values.get("beta")),
+                nowMs);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.catamaran.server.relay;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.server.member.MemberDirectory;
+import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.time.Steady;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Probes the Nacos members and the companions, and keeps the {@link Routing} current. */
+public final class UpstreamWatch implements Supplier<Routing> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UpstreamWatch.class);
+
+    /**
+     * Only a server with the config module under this context path answers it with 200. Any other
+     * would answer a client's read with 404, and the client would erase its snapshot.
+     */
+    private static final String PROBE = "/v1/cs/health";
+
+    /** One slow answer is no reason to move every listener. */
+    private static final int MAX_FAILURES = 2;
+
+    private static final long INTERVAL_MS = 500;
+
+    private final RelaySettings settings;
+    private final MemberDirectory members;
+    private final UpstreamClient client;
+    private final Map<URI, Health> health = new HashMap<>();
+    private final List<Consumer<Routing>> listeners = new CopyOnWriteArrayList<>();
+    private volatile Routing routing = Routing.UNKNOWN;
+
+    private static final class Health {
+        private Upstream.State state = Upstream.State.UNTRIED;
+        private int failures;
+        private boolean probing;
+    }
+
+    public UpstreamWatch(RelaySettings settings, MemberDirectory members, UpstreamClient client) {
+        this.settings = settings;
+        this.members = members;
+        this.client = client;
+    }
+
+    /** Probes from now on; {@code thread} is the caller's, and runs the listeners too. */
+    public void start(ScheduledExecutorService thread) {
+        thread.scheduleWithFixedDelay(
+                Steady.work("probing-upstreams", () -> probeAll(thread)),
+                0,
+                INTERVAL_MS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    public void onChange(Consumer<Routing> listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public Routing get() {
+        return routing;
+    }
+
+    private void probeAll(Executor thread) {
+        update();
+        for (Upstream server : routing.servers()) {
+            Health known = requireNonNull(health.get(server.base()));
+            if (!known.probing) {
+                known.probing = true;
+                client.get(server, PROBE, Map.of())
+                        .whenCompleteAsync(
+                                (response, failure) ->
+                                        record(
+                                                server,
+                                                known,
+                                                response == null ? 0 : response.getCode(),
+                                                failure),
+                                thread);
+            }
+        }
+    }
+
+    private void record(Upstream server, Health known, int status, @Nullable Throwable failure) {
+        Upstream.State before = known.state;
+        known.probing = false;
+        known.failures = status == 200 ? 0 : known.failures + 1;
+        if (status == 200) {
+            known.state = Upstream.State.UP;
+        } else if (before == Upstream.State.UNTRIED) {
+            known.state = Upstream.State.STARTING;
+        } else if (before == Upstream.State.UP && (status != 0 || known.failures >= MAX_FAILURES)) {
+            known.state = Upstream.State.DOWN;
+        }
+        if (known.state != before) {
+            LOG.info(
+                    "upstream={} state={} probe=\"GET {}: {}\"",
+                    server.base(),
+                    known.state,
+                    PROBE,
+                    failure == null ? status : failure);
+            update();
+        }
+    }
+
+    private void update() {
+        List<MemberInfo> others =
+                members.members().stream().filter(member -> !member.self()).toList();
+        Map<URI, Upstream> servers = new LinkedHashMap<>();
+        for (MemberInfo member : others) {
+            if (member.kind() == MemberInfo.Kind.REAL) {
+                URI base = URI.create("http://" + member.address() + settings.contextPath());
+                boolean hasGrpc =
+                        member.version()
+                                .flatMap(MemberVersion::parse)
+                                .filter(version -> !version.below2())
+                                .isPresent();
+                servers.put(base, new Upstream(base, true, hasGrpc, state(base)));
+            }
+        }
+        settings.companions()
+                .forEach(
+                        base ->
+                                servers.putIfAbsent(
+                                        base, new Upstream(base, false, true, state(base))));
+        health.keySet().retainAll(servers.keySet());
+        // each member prefers another server, and keeps to it while it is up
+        List<Upstream> preferred = new ArrayList<>(servers.values());
+        Collections.rotate(preferred, members.addresses().indexOf(members.self()));
+        Routing next =
+                new Routing(
+                        preferred,
+                        others.stream()
+                                .allMatch(
+                                        member ->
+                                                member.kind() != MemberInfo.Kind.UNKNOWN
+                                                        || member.reachable().isPresent()),
+                        others.stream()
+                                .allMatch(
+                                        member ->
+                                                member.kind() == MemberInfo.Kind.CATAMARAN
+                                                        && member.reachable().orElse(false)));
+        if (!next.equals(routing)) {
+            routing = next;
+            listeners.forEach(listener -> listener.accept(next));
+        }
+    }
+
+    private Upstream.State state(URI base) {
+        return health.computeIfAbsent(base, added -> new Health()).state;
+    }
+}
