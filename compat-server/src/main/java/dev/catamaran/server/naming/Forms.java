@@ -2,6 +2,7 @@ package dev.catamaran.server.naming;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.registry.json.FieldJson;
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.HealthChecker;
@@ -39,8 +40,6 @@ public final class Forms {
                                     .build())
                     .build();
 
-    private static final int HTTP_OK = 200;
-
     /** What 1.x writes in every cluster it creates. */
     private static final int DEFAULT_PORT = 80;
 
@@ -50,9 +49,7 @@ public final class Forms {
     private Forms() {}
 
     public static ObjectNode labels(Map<String, String> labels) {
-        ObjectNode node = JSON.createObjectNode();
-        labels.forEach(node::put);
-        return node;
+        return FieldJson.labels(labels);
     }
 
     /** The entries of a JSON object; a value that is no text counts as its JSON. */
@@ -70,15 +67,7 @@ public final class Forms {
     }
 
     public static ObjectNode selector(Selector selector) {
-        ObjectNode node = JSON.createObjectNode();
-        if (selector instanceof Selector.Label label) {
-            node.put("type", "label");
-            node.put("expression", label.expression());
-            label.labels().forEach(node.putArray("labels")::add);
-        } else {
-            node.put("type", "none");
-        }
-        return node;
+        return FieldJson.selector(selector);
     }
 
     public static Selector readSelector(String text) {
@@ -126,38 +115,14 @@ public final class Forms {
     }
 
     public static ObjectNode checker(HealthChecker checker) {
-        ObjectNode node = JSON.createObjectNode();
-        node.put("type", checker.type());
-        if (checker instanceof HealthChecker.Http http) {
-            node.put("path", http.path());
-            node.put("headers", http.headers());
-            node.put("expectedResponseCode", http.expectedResponseCode());
-        } else if (checker instanceof HealthChecker.Mysql mysql) {
-            node.put("user", mysql.user());
-            node.put("pwd", mysql.pwd());
-            node.put("cmd", mysql.cmd());
-        }
-        return node;
+        return FieldJson.checker(checker);
     }
 
     public static HealthChecker readChecker(String text) {
         JsonNode node = object(text, "healthChecker");
         String type = node.path("type").asString("");
-        return switch (type) {
-            case "TCP" -> new HealthChecker.Tcp();
-            case "NONE" -> new HealthChecker.None();
-            case "HTTP" ->
-                    new HealthChecker.Http(
-                            node.path("path").asString(""),
-                            node.path("headers").asString(""),
-                            node.path("expectedResponseCode").asInt(HTTP_OK));
-            case "MYSQL" ->
-                    new HealthChecker.Mysql(
-                            node.path("user").asString(""),
-                            node.path("pwd").asString(""),
-                            node.path("cmd").asString(""));
-            default -> throw BadRequest.illegal("unknown health checker type: " + type);
-        };
+        return FieldJson.readChecker(node)
+                .orElseThrow(() -> BadRequest.illegal("unknown health checker type: " + type));
     }
 
     /** Reads a parameter that holds a JSON object. */

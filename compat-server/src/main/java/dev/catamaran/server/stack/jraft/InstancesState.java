@@ -7,6 +7,8 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.NameRules;
+import dev.catamaran.registry.replay.GroupUpdates;
+import dev.catamaran.registry.replay.RecordUpdate;
 import dev.catamaran.registry.v2.GroupPayloads;
 import dev.catamaran.registry.v2.InstanceAddress;
 import dev.catamaran.registry.v2.ServerVersion;
@@ -88,45 +90,23 @@ final class InstancesState implements RegistryGroupState {
     }
 
     static InstanceAddress address(InstanceKey key) {
-        return new InstanceAddress(key.service(), key.ip(), key.port());
+        return InstanceAddress.of(key);
     }
 
     @Override
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
-        switch (request.getOperation()) {
-            case GroupPayloads.ADD -> {
-                InstanceRecord instance = Payloads.read(GroupPayloads.decodeInstance(data));
-                registry.putInstance(instance);
-                watches.applied(address(instance.key()), data, before -> Optional.of(instance));
-            }
-            case GroupPayloads.CHANGE -> {
-                InstanceRecord instance = Payloads.read(GroupPayloads.decodeInstance(data));
-                if (registry.instanceAt(address(instance.key())).isPresent()) {
-                    registry.putInstance(instance);
-                }
-                watches.applied(
-                        address(instance.key()), data, before -> before.map(old -> instance));
-            }
-            case GroupPayloads.DELETE -> {
-                InstanceAddress address = Payloads.read(GroupPayloads.decodeInstanceRemoval(data));
-                registry.deleteInstance(address);
-                watches.applied(address, data, before -> Optional.empty());
-            }
-            default -> throw Payloads.unknownOperation(request);
-        }
+        RecordUpdate<InstanceAddress, InstanceRecord> update =
+                Payloads.read(GroupUpdates.instance(request));
+        InstanceAddress address = update.key();
+        update.after(registry.instanceAt(address))
+                .ifPresentOrElse(registry::putInstance, () -> registry.deleteInstance(address));
+        watches.applied(address, Payloads.data(request), update.effect());
         return "";
     }
 
     @Override
     public InstanceAddress check(WriteRequest request) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
-        return switch (request.getOperation()) {
-            case GroupPayloads.ADD, GroupPayloads.CHANGE ->
-                    address(Payloads.read(GroupPayloads.decodeInstance(data)).key());
-            case GroupPayloads.DELETE -> Payloads.read(GroupPayloads.decodeInstanceRemoval(data));
-            default -> throw Payloads.unknownOperation(request);
-        };
+        return Payloads.read(GroupUpdates.instance(request)).key();
     }
 
     /**

@@ -8,6 +8,8 @@ import com.alibaba.nacos.consistency.entity.WriteRequest;
 import com.google.protobuf.ByteString;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.registry.replay.GroupUpdates;
+import dev.catamaran.registry.replay.KeyValueUpdate;
 import dev.catamaran.registry.v1.BatchRequests;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
@@ -100,34 +102,14 @@ final class KeyValuesState implements RegistryGroupState {
 
     @Override
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
-        switch (request.getOperation()) {
-            case BatchRequests.WRITE ->
-                    put(Payloads.read(BatchRequests.decodeLoggedWrite(data)).legal());
-            case BatchRequests.DELETE ->
-                    remove(Payloads.read(BatchRequests.decodeLoggedDelete(data)).legal());
-            default -> throw Payloads.unknownOperation(request);
+        KeyValueUpdate update = Payloads.read(GroupUpdates.keyValues(request));
+        synchronized (lock) {
+            update.applyTo(datums);
+            update.written().legal().forEach(datum -> removed.remove(datum.key()));
+            update.deleted().legal().forEach(key -> removed.add(key.text()));
         }
         onChange.run();
         return "";
-    }
-
-    private void put(List<LegacyDatum> written) {
-        synchronized (lock) {
-            for (LegacyDatum datum : written) {
-                datums.put(datum.key(), datum);
-                removed.remove(datum.key());
-            }
-        }
-    }
-
-    private void remove(List<LegacyKey> keys) {
-        synchronized (lock) {
-            for (LegacyKey key : keys) {
-                datums.remove(key.text());
-                removed.add(key.text());
-            }
-        }
     }
 
     /** All of one group stand in one line: real servers write it a few times a year. */

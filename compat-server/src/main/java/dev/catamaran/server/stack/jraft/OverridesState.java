@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.alibaba.nacos.consistency.entity.WriteRequest;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.OverrideRecord;
+import dev.catamaran.registry.replay.GroupUpdates;
+import dev.catamaran.registry.replay.RecordUpdate;
 import dev.catamaran.registry.v2.GroupPayloads;
 import dev.catamaran.registry.v2.SnapshotArchive;
 import dev.catamaran.registry.v2.SnapshotBodies;
@@ -34,27 +36,17 @@ final class OverridesState implements RegistryGroupState {
 
     @Override
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
-        switch (request.getOperation()) {
-            case GroupPayloads.ADD, GroupPayloads.CHANGE ->
-                    registry.putOverride(Payloads.read(GroupPayloads.decodeOverride(data)));
-            case GroupPayloads.DELETE ->
-                    registry.deleteOverride(
-                            Payloads.read(GroupPayloads.decodeOverrideRemoval(data)));
-            default -> throw Payloads.unknownOperation(request);
-        }
+        RecordUpdate<InstanceKey, OverrideRecord> update =
+                Payloads.read(GroupUpdates.override(request));
+        InstanceKey key = update.key();
+        update.after(registry.overrides().override(key))
+                .ifPresentOrElse(registry::putOverride, () -> registry.deleteOverride(key));
         return "";
     }
 
     @Override
     public InstanceKey check(WriteRequest request) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
-        return switch (request.getOperation()) {
-            case GroupPayloads.ADD, GroupPayloads.CHANGE ->
-                    Payloads.read(GroupPayloads.decodeOverride(data)).key();
-            case GroupPayloads.DELETE -> Payloads.read(GroupPayloads.decodeOverrideRemoval(data));
-            default -> throw Payloads.unknownOperation(request);
-        };
+        return Payloads.read(GroupUpdates.override(request)).key();
     }
 
     @Override

@@ -8,6 +8,8 @@ import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.registry.replay.GroupUpdates;
+import dev.catamaran.registry.replay.RecordUpdate;
 import dev.catamaran.registry.v2.GroupPayloads;
 import dev.catamaran.registry.v2.ServerVersion;
 import dev.catamaran.registry.v2.SnapshotArchive;
@@ -103,43 +105,29 @@ final class ServicesState implements RegistryGroupState {
 
     @Override
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
-        switch (request.getOperation()) {
-            case GroupPayloads.CHANGE -> change(Payloads.read(GroupPayloads.decodeService(data)));
-            case GroupPayloads.ADD ->
-                    registry.addClusters(Payloads.read(GroupPayloads.decodeService(data)));
-            case GroupPayloads.DELETE -> delete(data);
-            default -> throw Payloads.unknownOperation(request);
+        RecordUpdate<ServiceKey, ServiceEntry> update =
+                Payloads.read(GroupUpdates.service(request));
+        ServiceKey key = update.key();
+        Optional<ServiceEntry> after = update.after(registry.explicitEntry(key));
+        // only the DELETE of SET_KIND leaves a record behind
+        boolean rewriting =
+                request.getOperation().equals(GroupPayloads.DELETE) && after.isPresent();
+        if (rewriting) {
+            halfRewritten.add(key);
+        }
+        after.ifPresentOrElse(registry::replaceService, () -> registry.deleteService(key));
+        if (!rewriting && !request.getOperation().equals(GroupPayloads.ADD)) {
+            halfRewritten.remove(key);
         }
         return "";
     }
 
-    private void change(ServiceEntry sent) {
-        registry.changeService(sent);
-        halfRewritten.remove(sent.key());
-    }
-
-    private void delete(byte[] data) throws UnreadableEntryException {
-        ServiceKey key = Payloads.read(GroupPayloads.decodeServiceRemoval(data));
-        Optional<ServiceEntry> carried = GroupPayloads.decodeService(data).value();
-        if (carried.isPresent()) {
-            halfRewritten.add(key);
-            registry.replaceService(carried.get());
-        } else {
-            registry.deleteService(key);
-            halfRewritten.remove(key);
-        }
-    }
-
     @Override
     public ServiceKey check(WriteRequest request) throws UnreadableEntryException {
-        byte[] data = Payloads.data(request);
         return switch (request.getOperation()) {
-            case GroupPayloads.CHANGE, GroupPayloads.ADD ->
-                    Payloads.read(GroupPayloads.decodeService(data)).key();
-            case GroupPayloads.DELETE, REMOVE_CLUSTER, SET_KIND ->
-                    Payloads.read(GroupPayloads.decodeServiceRemoval(data));
-            default -> throw Payloads.unknownOperation(request);
+            case REMOVE_CLUSTER, SET_KIND ->
+                    Payloads.read(GroupPayloads.decodeServiceRemoval(Payloads.data(request)));
+            default -> Payloads.read(GroupUpdates.service(request)).key();
         };
     }
 
