@@ -30,6 +30,16 @@ public final class Distribution {
                 Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath().normalize());
     }
 
+    /** The build in another checkout. */
+    static Distribution at(Path root) {
+        return new Distribution(root.toAbsolutePath().normalize());
+    }
+
+    /** The root of the checkout. */
+    Path root() {
+        return root;
+    }
+
     /** How to start a member. */
     public LaunchSpec server() throws IOException {
         Witness.part("catamaran");

@@ -39,7 +39,7 @@ final class GoldenHomes {
         return homes;
     }
 
-    private static Path unpack(Path archive, Path home) throws IOException {
+    static Path unpack(Path archive, Path home) throws IOException {
         try (InputStream in = Files.newInputStream(archive);
                 ZipInputStream zip = new ZipInputStream(in)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

@@ -85,9 +85,14 @@ record ToolRun(Path folder, Optional<Path> serverJar) {
 
     /** Runs the tool with these arguments. */
     Said run(List<String> arguments) throws IOException, InterruptedException {
+        return run(Distribution.here(), arguments);
+    }
+
+    /** Runs the tool of the given build with these arguments. */
+    Said run(Distribution build, List<String> arguments) throws IOException, InterruptedException {
         File out = folder.resolve("tool.out").toFile();
         Process process =
-                new ProcessBuilder(Distribution.here().tool(arguments.toArray(String[]::new)))
+                new ProcessBuilder(build.tool(arguments.toArray(String[]::new)))
                         .redirectErrorStream(true)
                         .redirectOutput(out)
                         .start();

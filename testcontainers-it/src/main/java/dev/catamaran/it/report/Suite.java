@@ -33,7 +33,10 @@ public enum Suite {
     FIGURES("How fast, beside real servers on the same machine."),
     WHOLE_UPGRADE(
             "Applications keep finding each other while a Nacos 1.x cluster becomes a Catamaran"
-                    + " cluster and then a Nacos 2.x cluster.");
+                    + " cluster and then a Nacos 2.x cluster."),
+    RELEASED_INTERFACE(
+            "This build opens the files of the released build, runs beside it, and keeps its whole"
+                    + " interface.");
 
     private final String sentence;
 

@@ -1,0 +1,77 @@
+package dev.catamaran.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.it.report.Witness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
+
+/** Builds the released commit from this repository's history, once for each checkout. */
+final class ReleasedBuild {
+
+    private static final String COMMIT = "afc42f01";
+
+    /** System property: a built checkout of that commit, to be used instead. */
+    private static final String PROPERTY = "catamaran.it.released";
+
+    private static final long LIMIT_MINUTES = 30;
+
+    private ReleasedBuild() {}
+
+    /** The released build; aborts the test in a clone that lacks the commit. */
+    static Distribution get() throws IOException, InterruptedException {
+        Witness.part("catamaran " + COMMIT);
+        String given = System.getProperty(PROPERTY, "");
+        if (!given.isEmpty()) {
+            return Distribution.at(Path.of(given));
+        }
+        Path checkout = Files.createDirectories(Path.of("target/released").toAbsolutePath());
+        Path built = checkout.resolve("built");
+        if (!Files.exists(built)) {
+            build(checkout);
+            Files.createFile(built);
+        }
+        return Distribution.at(checkout);
+    }
+
+    private static void build(Path checkout) throws IOException, InterruptedException {
+        Path log = checkout.resolveSibling("released.log");
+        Path zip = checkout.resolveSibling("released.zip");
+        try {
+            run(Distribution.here().root(), log, "git", "archive", "--output=" + zip, COMMIT);
+        } catch (IOException e) {
+            String reason =
+                    "git cannot read commit %s; run git fetch --unshallow or set -D%s: %s"
+                            .formatted(COMMIT, PROPERTY, e.getMessage());
+            System.err.println("NOT RUN, " + reason);
+            Assumptions.abort(reason);
+        }
+        GoldenHomes.unpack(zip, checkout);
+        // not maven.test.skip: the harness depends on the test jar of legacy-raft
+        String maven = System.getProperty("catamaran.maven", "mvn");
+        run(checkout, log, maven, "-B", "-q", "-DskipTests", "-Dspotless.check.skip", "package");
+    }
+
+    private static void run(Path folder, Path log, String... command)
+            throws IOException, InterruptedException {
+        Process process =
+                new ProcessBuilder(command)
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            assertThat(process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES))
+                    .as("%s ends in time, see %s", command[0], log)
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        if (process.exitValue() != 0) {
+            throw new IOException(command[0] + " failed: " + Files.readString(log).strip());
+        }
+    }
+}
