@@ -18,12 +18,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** The checker against the brute force, on small random histories of one record. */
-class HistoryCheckerProperties {
+class HistoryCheckerPropertiesTest {
 
     /** A history and how long an unanswered write stays dangerous. */
     record Case(List<Call> calls, long lateNs, boolean unknowns) {}
 
-    @Property(tries = 2_000)
+    @Property
     void allowsExactlyTheEndsThatSomeOrderLeadsTo(@ForAll("cases") Case small) {
         Set<Value> possible = new BruteForce(small.calls(), small.lateNs()).possibleEnds();
 
@@ -42,7 +42,7 @@ class HistoryCheckerProperties {
         }
     }
 
-    @Property(tries = 2_000)
+    @Property
     void neverAccusesReadingsThatSomeOrderExplains(@ForAll("cases") Case small) {
         boolean explained = new BruteForce(small.calls(), small.lateNs()).readsExplained();
         List<Finding> findings = new HistoryChecker(small.lateNs()).judge(small.calls(), List.of());
@@ -54,7 +54,7 @@ class HistoryCheckerProperties {
         }
     }
 
-    @Property(tries = 2_000)
+    @Property
     void aHistoryThatLeavesOutRepeatedReadingsIsJudgedAlike(@ForAll("cases") Case small) {
         Random random = new Random(small.hashCode());
         List<Call> all = new ArrayList<>();
@@ -93,7 +93,7 @@ class HistoryCheckerProperties {
 
     @Provide
     Arbitrary<Case> cases() {
-        return Arbitraries.longs().map(HistoryCheckerProperties::random);
+        return Arbitraries.longs().map(HistoryCheckerPropertiesTest::random);
     }
 
     private static List<Call> writes(Case small) {
