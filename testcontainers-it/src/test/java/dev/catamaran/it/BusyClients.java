@@ -2,6 +2,7 @@ package dev.catamaran.it;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.writers.ServiceHistory;
 import java.io.IOException;
@@ -47,13 +48,23 @@ final class BusyClients implements AutoCloseable {
         try {
             for (int n = 0; !end.await(PAUSE_MS, TimeUnit.MILLISECONDS); n++) {
                 String ip = "127.%d.%d.%d".formatted(40 + network, n / 250, 1 + n % 250);
-                if (history.register(member, ip) && n % 2 == 1) {
+                if (history.register(member, ip) && n % 2 == 1 && mayRemove(member, ip)) {
                     history.remove(member, ip);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Known defect of Nacos 2.x: a server acknowledges the removal of an instance whose
+     * registration it has not applied yet, and drops that removal. So a client of a Nacos server
+     * removes only what that server shows.
+     */
+    private boolean mayRemove(ServerNode member, String ip) throws InterruptedException {
+        return member.kind() instanceof CatamaranServer
+                || (!end.await(PAUSE_MS, TimeUnit.MILLISECONDS) && history.isShownBy(member, ip));
     }
 
     /** Waits until more was acknowledged. */

@@ -76,12 +76,26 @@ public final class ServiceHistory {
         return done;
     }
 
-    /** Only {@code ok} counts: real servers pass some failures on with status 200. */
-    private boolean send(ServerNode member, String method, String ip) {
+    /** Whether this member's own copy has the instance; false if the member does not answer. */
+    public boolean isShownBy(ServerNode member, String ip) {
+        try {
+            NacosApi.Reply reply = member.api().get(PATH, instance(ip));
+            return reply.isOk() && reply.text().contains("\"" + ip + "\"");
+        } catch (IOException down) {
+            return false;
+        }
+    }
+
+    private Map<String, String> instance(String ip) {
         Map<String, String> instance = new HashMap<>(named());
         instance.putAll(Map.of("ip", ip, "port", "80", "ephemeral", "false"));
+        return instance;
+    }
+
+    /** Only {@code ok} counts: real servers pass some failures on with status 200. */
+    private boolean send(ServerNode member, String method, String ip) {
         try {
-            NacosApi.Reply reply = member.api().send(method, PATH, instance);
+            NacosApi.Reply reply = member.api().send(method, PATH, instance(ip));
             return reply.isOk() && reply.text().equals("ok");
         } catch (IOException down) {
             return false;
