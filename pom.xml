@@ -86,7 +86,11 @@
          declared unannotated. A @Nullable in them still binds the code that is checked. -->
     <nullaway.args>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.catamaran -XepOpt:NullAway:UnannotatedSubPackages=dev.catamaran.(?!(${nullaway.packages}).)\w+ -XepOpt:NullAway:AcknowledgeRestrictiveAnnotations=true</nullaway.args>
 
-    <test.jvm.args>-Xmx1g -Duser.language=en -Duser.country=US</test.jvm.args>
+    <!-- Without nodelay, the JDK's HTTP server, which the fakes use, delays each answer by 40 ms. -->
+    <test.jvm.args>-Xmx1g -Duser.language=en -Duser.country=US -Dsun.net.httpserver.nodelay=true ${test.jvm.tuning}</test.jvm.args>
+    <!-- Short runs end before the optimizing compiler pays for the processor time that it takes. -->
+    <test.jvm.tuning>-Xms512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.tuning>
+    <jqwik.tries>300</jqwik.tries>
     <!-- The test gears, by JUnit tag; CONTRIBUTING.md describes them. -->
     <tests.excluded>full</tests.excluded>
     <fast-tests.excluded>slow,${tests.excluded}</fast-tests.excluded>
@@ -370,6 +374,7 @@
             </environmentVariables>
             <systemPropertyVariables>
               <catamaran.full>${catamaran.full}</catamaran.full>
+              <jqwik.tries.default>${jqwik.tries}</jqwik.tries.default>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -463,27 +468,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
+      <!-- for spotless:apply; the module style-checks runs the check -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <!-- All modules at once, so that a format failure shows before anything is compiled. -->
-          <execution>
-            <id>all-modules</id>
-            <inherited>false</inherited>
-            <phase>validate</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <java>
-                <includes>
-                  <include>*/src/*/java/**/*.java</include>
-                </includes>
-              </java>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -495,6 +483,8 @@
       <properties>
         <tests.excluded>figures</tests.excluded>
         <catamaran.full>true</catamaran.full>
+        <jqwik.tries>2000</jqwik.tries>
+        <test.jvm.tuning/>
       </properties>
     </profile>
     <!-- A test that -Dtest names runs in the test phase, once, even if it is tagged slow. -->
@@ -508,6 +498,8 @@
       <properties>
         <fast-tests.excluded>${tests.excluded}</fast-tests.excluded>
         <slow-tests.skip>true</slow-tests.skip>
+        <!-- benchmarks are run by name -->
+        <test.jvm.tuning/>
       </properties>
     </profile>
   </profiles>

@@ -13,6 +13,28 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <executions>
+          <!-- All modules at once, so that a format failure shows at the start of the build. -->
+          <execution>
+            <id>all-modules</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <baseDir>${project.parent.basedir}</baseDir>
+              <java>
+                <includes>
+                  <include>*/src/*/java/**/*.java</include>
+                </includes>
+              </java>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The module has tests only, so there is nothing to pack or install. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -14,6 +14,8 @@
   <properties>
     <!-- tests of these tags take minutes each and run with the profile of that name only -->
     <it.excluded>full,figures</it.excluded>
+    <!-- The suites of verify spend much of their time waiting for elections, so two run at once. -->
+    <it.forks>2</it.forks>
     <!-- the fast gear never asks an image registry -->
     <catamaran.it.pull>false</catamaran.it.pull>
   </properties>
@@ -117,6 +119,27 @@
               <includes>
                 <include>**/*IT.java</include>
               </includes>
+              <excludedGroups>alone,${it.excluded}</excludedGroups>
+              <forkCount>${it.forks}</forkCount>
+              <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
+              <systemPropertyVariables>
+                <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>
+                <catamaran.maven>${maven.home}/bin/mvn</catamaran.maven>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <!-- Tests tagged alone need both cores, or the default ports. -->
+          <execution>
+            <id>black-box-alone</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/*IT.java</include>
+              </includes>
+              <groups>alone</groups>
               <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
               <systemPropertyVariables>
                 <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>
@@ -133,6 +156,7 @@
       <id>full</id>
       <properties>
         <it.excluded>figures</it.excluded>
+        <it.forks>1</it.forks>
         <catamaran.it.pull>true</catamaran.it.pull>
       </properties>
     </profile>
@@ -141,6 +165,7 @@
       <id>figures</id>
       <properties>
         <it.excluded>full</it.excluded>
+        <it.forks>1</it.forks>
       </properties>
     </profile>
   </profiles>

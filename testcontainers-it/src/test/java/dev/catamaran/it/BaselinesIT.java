@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * </ul>
  */
 @InSuite(Suite.BASELINES)
+@Tag("full")
 class BaselinesIT {
 
     /** Acknowledged writes of the second story. */
@@ -79,7 +80,6 @@ class BaselinesIT {
     }
 
     @Test
-    @Tag("full")
     void aRollingUpgradeLosesNothing() throws Exception {
         try (ServerCluster cluster = started();
                 RollClients clients = new RollClients()) {

@@ -22,11 +22,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of one: started on 1.x data, written to, killed, started again. */
 @InSuite(Suite.FAULTS)
+@Tag("alone")
 class MemberIT {
 
     private static final Duration READY = Duration.ofSeconds(90);

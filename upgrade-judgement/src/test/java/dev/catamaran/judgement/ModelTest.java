@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ModelTest {
 
     private static final Path CHECK = Path.of("model", "check");
-    private static final int TRACES = 60;
+    private static final int TRACES = Boolean.getBoolean("catamaran.full") ? 60 : 20;
     private static final int ACTIONS = 500;
     private static final long TIMEOUT_S = 300;
 

@@ -26,7 +26,7 @@ class FailpointsTest {
     private static final int CROSSINGS = 6;
 
     /** Deaths at each point. */
-    private static final int DEATHS = Boolean.getBoolean("catamaran.full") ? CROSSINGS : 2;
+    private static final int DEATHS = Boolean.getBoolean("catamaran.full") ? CROSSINGS : 1;
 
     /** Enough to come so often to the rarest of them. */
     private static final int SEEDS = 60;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SimulatedServerTest {
 
-    /** The full profile plays each range of seeds whole, other builds its first fifth. */
-    private static final int DIVISOR = Boolean.getBoolean("catamaran.full") ? 1 : 5;
+    /** The full profile plays each range of seeds whole, other builds its first tenth. */
+    private static final int DIVISOR = Boolean.getBoolean("catamaran.full") ? 1 : 10;
 
     @BeforeAll
     static void quiet() {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SimulatedClusterTest {
 
-    /** The full profile plays each range of seeds whole, other builds its first fifth. */
-    private static final int DIVISOR = Boolean.getBoolean("catamaran.full") ? 1 : 5;
+    /** The full profile plays each range of seeds whole, other builds its first tenth. */
+    private static final int DIVISOR = Boolean.getBoolean("catamaran.full") ? 1 : 10;
 
     private static final int DISTURBANCES = 40;
     private static final int AMONG_REAL = 350;

@@ -153,6 +153,7 @@ class HomeJobsTest {
     }
 
     @Test
+    @Tag("full")
     void anUndoThatWasKilledIsResumed() throws Exception {
         makePlan();
         assertThat(changing("rebuild", "apply", plan()).exit()).isZero();

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,13 +49,20 @@ class WrongInputTest {
         return Stream.of(WrongMaps.all(), WrongHomes.all(), WrongFiles.all()).flatMap(it -> it);
     }
 
+    /** The full profile runs every case, other builds every third. */
+    static Stream<WrongCase> sample() {
+        List<WrongCase> all = cases().toList();
+        int step = Boolean.getBoolean("catamaran.full") ? 1 : 3;
+        return IntStream.range(0, all.size()).filter(i -> i % step == 0).mapToObj(all::get);
+    }
+
     @Test
     void thereAreEnoughWrongThings() {
         assertThat(cases().map(WrongCase::name).distinct()).hasSizeGreaterThanOrEqualTo(AT_LEAST);
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("cases")
+    @MethodSource("sample")
     void whatIsWrongIsSaidAndNothingIsWritten(WrongCase wrong) throws Exception {
         WrongWorld world = WrongWorld.copyOf(template, folder);
         try {

@@ -120,7 +120,7 @@ class HistoryChecksTest {
     }
 
     /** Every state that Raft can leave passes; terms of one tail are even, of the other odd. */
-    @Property(tries = 1_000)
+    @Property
     void noStateOfOneClusterIsRefused(
             @ForAll @IntRange(min = 1, max = 1_100) int first,
             @ForAll @IntRange(min = 0, max = 40) int shared,
@@ -139,7 +139,7 @@ class HistoryChecksTest {
     }
 
     /** One payload that differs where the terms agree is always found: no checksum is needed. */
-    @Property(tries = 1_000)
+    @Property
     void everyChangedPayloadIsRefused(
             @ForAll @IntRange(min = 1, max = 1_100) int first,
             @ForAll @IntRange(min = 1, max = 40) int shared,

@@ -31,7 +31,7 @@ import net.jqwik.api.Property;
 /** What a report does not name comes back as it was; what it names as lost does not. */
 class ConversionPropertiesTest {
 
-    @Property(tries = 2_000)
+    @Property
     void thereAndBackFrom1xDiffersInExactlyWhatTheReportNames(@ForAll long seed) {
         ServiceEntry entry = new AnyRecords(seed).oddEntry();
         Converted<V2Service> there = Conversion.toV2(entry);
@@ -51,7 +51,7 @@ class ConversionPropertiesTest {
         assertThat(lost(back.losses())).isEmpty();
     }
 
-    @Property(tries = 2_000)
+    @Property
     void thereAndBackFrom2xDiffersInExactlyWhatTheReportsName(@ForAll long seed) {
         V2Service service = received(anyV2(AnyRecords.of2x(seed)));
         Converted<ServiceEntry> there = Conversion.toV1(service);
@@ -81,7 +81,7 @@ class ConversionPropertiesTest {
     }
 
     /** As it happens: from a file through records into payloads, and from these into a file. */
-    @Property(tries = 1_000)
+    @Property
     void bothFormsHoldEveryRecordThatTheyCarry(@ForAll long seed) {
         ServiceEntry entry = new AnyRecords(seed).oddEntry();
         ServiceEntry read = stored(entry);

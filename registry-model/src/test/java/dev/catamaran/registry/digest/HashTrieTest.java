@@ -44,7 +44,7 @@ class HashTrieTest {
 
     private final Hasher hasher = new Hasher();
 
-    @Property(tries = 1_000)
+    @Property
     void isTheMapThatItsHistoryMakesHoweverManyLevelsCollide(@ForAll long seed) {
         Random random = new Random(seed);
         Colliding kind = new Colliding(random.nextInt(Hasher.HASH_BYTES - 1));
@@ -74,7 +74,7 @@ class HashTrieTest {
         assertThat(trie.isEmpty()).isEqualTo(model.isEmpty());
     }
 
-    @Property(tries = 1_000)
+    @Property
     void findsEveryDifferenceHoweverManyLevelsCollide(@ForAll long seed) {
         Random random = new Random(seed);
         Colliding kind = new Colliding(random.nextInt(Hasher.HASH_BYTES - 1));

@@ -27,7 +27,7 @@ class RegistryTableTest {
 
     private static final ServiceKey KEY = ServiceKey.of("", "", "svc");
 
-    @Property(tries = 1_000)
+    @Property
     void aTableIsTheMapThatItsHistoryMakes(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryTable table = RegistryTable.EMPTY;
@@ -52,7 +52,7 @@ class RegistryTableTest {
         assertThat(table.digest()).isEqualTo(RegistryTable.of(model.values()).digest());
     }
 
-    @Property(tries = 1_000)
+    @Property
     void digestsAreEqualIfAndOnlyIfTablesAre(@ForAll long seed, @ForAll long otherSeed) {
         AnyRecords any = new AnyRecords(seed);
         List<ServiceEntry> entries = any.entries(12);
@@ -92,7 +92,7 @@ class RegistryTableTest {
         assertThat(differing).containsExactlyElementsOf(table.differing(changed, 100));
     }
 
-    @Property(tries = 1_000)
+    @Property
     void digestsOfHostileNamesAreEqualIfAndOnlyIfTablesAre(@ForAll long seed) {
         AnyRecords any = AnyRecords.hostile(seed);
         RegistryTable table = RegistryTable.of(any.entries(12));
@@ -111,7 +111,7 @@ class RegistryTableTest {
         }
     }
 
-    @Property(tries = 1_000)
+    @Property
     void digestOfAPrefixIsThatOfItsServicesAlone(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryTable table = RegistryTable.of(any.entries(20));
@@ -131,7 +131,7 @@ class RegistryTableTest {
         assertThat(table.digest("")).isEqualTo(table.digest());
     }
 
-    @Property(tries = 1_000)
+    @Property
     void namesTheServicesThatDiffer(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryTable left = RegistryTable.of(any.entries(20));

@@ -49,12 +49,12 @@ class RegistryViewTest {
                     .with(ServiceEntry.of(SERVICE).withCluster(CLUSTER).withInstance(INSTANCE))
                     .with(OVERRIDE);
 
-    @Property(tries = 1_000)
+    @Property
     void aDigestOwesNothingToTheHistoryOfItsView(@ForAll long seed) {
         checkHistory(new AnyRecords(seed), seed);
     }
 
-    @Property(tries = 1_000)
+    @Property
     void norDoesItWithHostileNames(@ForAll long seed) {
         checkHistory(AnyRecords.hostile(seed), seed);
     }

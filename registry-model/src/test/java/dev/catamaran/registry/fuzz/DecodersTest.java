@@ -21,7 +21,7 @@ class DecodersTest {
     }
 
     /** Two inputs for each try and each decoder: one mutated, one cut besides. */
-    @Property(tries = 2_000)
+    @Property
     void everyDecoderAnswersMutatedInput(@ForAll long seed) {
         Random random = new Random(seed);
         byte[] input = SEEDS.get(random.nextInt(SEEDS.size())).clone();

@@ -42,7 +42,7 @@ class BoundedPlansTest {
     private static final SwitchRecord QUIET =
             SwitchRecord.DEFAULTS.with(SwitchField.PUSH_ENABLED, "false");
 
-    @Property(tries = 1_000)
+    @Property
     void plansOfAnySizeOneAfterAnotherMakeTheTargetEqual(@ForAll long seed) {
         AnyRecords any = seed % 2 == 0 ? new AnyRecords(seed) : AnyRecords.hostile(seed);
         RegistryTable source = RegistryTable.of(any.entries(12));
@@ -68,7 +68,7 @@ class BoundedPlansTest {
         assertThat(target.entries()).isEqualTo(source.entries());
     }
 
-    @Property(tries = 1_000)
+    @Property
     void plansOfAnySizeMakeAWholeViewEqual(@ForAll long seed) {
         AnyRecords any = seed % 2 == 0 ? new AnyRecords(seed) : AnyRecords.hostile(seed);
         RegistryView source = view(any, RegistryView.EMPTY);
@@ -102,7 +102,7 @@ class BoundedPlansTest {
         return view;
     }
 
-    @Property(tries = 1_000)
+    @Property
     void anIncompleteSourceTakesNothingFromAView(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryView source = view(any, RegistryView.EMPTY);

@@ -37,7 +37,7 @@ class ReconcileTest {
 
     private static final ReconcileLimits NOTHING_GOES = new ReconcileLimits(0, 0);
 
-    @Property(tries = 1_000)
+    @Property
     void itsCommandsMakeTheTargetEqualToTheSource(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryTable source = RegistryTable.of(any.entries(12));
@@ -60,7 +60,7 @@ class ReconcileTest {
         assertThat(Diff.between(source, target, 1).isEmpty()).isEqualTo(plan.isEmpty());
     }
 
-    @Property(tries = 1_000)
+    @Property
     void anIncompleteSourceDeletesNothing(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryTable source = RegistryTable.of(any.entries(6));
@@ -74,7 +74,7 @@ class ReconcileTest {
         assertThat(plan.because().isEmpty()).isEqualTo(plan.held() == 0);
     }
 
-    @Property(tries = 1_000)
+    @Property
     void whatIsHeldBackLeavesNoAddressInTwoClusters(@ForAll long seed) {
         AnyRecords any = new AnyRecords(seed);
         RegistryTable source = onePerAddress(any.entries(6));
@@ -332,7 +332,7 @@ class ReconcileTest {
                 .containsExactly(Difference.Kind.ADDED, Difference.Kind.REMOVED);
     }
 
-    @Property(tries = 1_000)
+    @Property
     void hostileNamesHideNoDifference(@ForAll long seed) {
         AnyRecords any = AnyRecords.hostile(seed);
         RegistryTable left = RegistryTable.of(any.entries(4));

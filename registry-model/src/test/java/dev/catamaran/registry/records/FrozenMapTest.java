@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class FrozenMapTest {
 
-    @Property(tries = 1_000)
+    @Property
     @SuppressWarnings("ReferenceEquality") // what is the same must stay the same object
     void isTheTreeMapThatItsHistoryMakes(@ForAll long seed) {
         Random random = new Random(seed);
@@ -78,7 +78,7 @@ class FrozenMapTest {
         }
     }
 
-    @Property(tries = 1_000)
+    @Property
     @SuppressWarnings("ReferenceEquality") // what is the same must stay the same object
     void sharesWhatIsEqualAndNamesWhatIsNot(@ForAll long seed) {
         Random random = new Random(seed);

@@ -29,7 +29,7 @@ class LegacyJsonTest {
 
     private static final ServiceKey KEY = ServiceKey.of("", "", "svc");
 
-    @Property(tries = 1_000)
+    @Property
     void recordsComeBackFromJson(@ForAll long seed) {
         ServiceEntry entry = new AnyRecords(seed).entry();
         ServiceEntry service = ServiceJson.decode(entry.key(), ServiceJson.encode(entry)).orThrow();
@@ -46,7 +46,7 @@ class LegacyJsonTest {
         assertThat(ServiceJson.encode(service)).isEqualTo(ServiceJson.encode(entry));
     }
 
-    @Property(tries = 2_000)
+    @Property
     void brokenTextIsRefusedAndNothingElse(@ForAll long seed) {
         Random random = new Random(seed);
         List<String> lines = GoldenHomeTest.lines("1.1.4");

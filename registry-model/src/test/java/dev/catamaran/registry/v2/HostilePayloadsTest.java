@@ -91,7 +91,7 @@ class HostilePayloadsTest {
                 .isInstanceOf(Decoded.Refused.class);
     }
 
-    @Property(tries = 1_000)
+    @Property
     void brokenBytesAreRefusedAndNothingElse(@ForAll long seed) {
         Random random = new Random(seed);
         ServiceEntry entry = new AnyRecords(seed % 50).entry();
@@ -121,7 +121,7 @@ class HostilePayloadsTest {
         }
     }
 
-    @Property(tries = 1_000)
+    @Property
     void recordsComeBackFromPayloadsAndSnapshots(@ForAll long seed) {
         ServiceEntry entry = new AnyRecords(seed).entry();
         ServiceEntry bare = ServiceEntry.of(entry.service());

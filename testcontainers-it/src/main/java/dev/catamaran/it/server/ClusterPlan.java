@@ -25,7 +25,7 @@ public record ClusterPlan(
         boolean isStandalone) {
 
     /**
-     * Real servers that may run at once; suites have one cluster at a time. Each takes half a
+     * Real servers that may run at once; a test has one cluster at a time. Each takes half a
      * gigabyte, and four of them as they start are all that two cores bear.
      */
     public static final int MOST_REAL = 4;

@@ -66,6 +66,8 @@ public final class ReportListener implements TestExecutionListener {
     @Override
     public void testPlanExecutionFinished(TestPlan plan) {
         if (hasReported) {
+            // with several forks, each class is a test plan of its own
+            hasReported = false;
             try {
                 System.out.println("COMPATIBILITY: " + Build.pages().summary());
             } catch (IOException e) {

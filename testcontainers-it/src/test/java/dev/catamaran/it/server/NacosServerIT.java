@@ -30,6 +30,7 @@ class NacosServerIT {
                     "metadata", "{\"text\":\"a+b 100% & 中文\"}");
 
     @Test
+    @Tag("full")
     void aRealServerKeepsAPersistentInstanceOverAPauseAndAKill() throws Exception {
         Path home;
         try (ServerCluster one = RealServers.nacos("2.0.4").standalone()) {

@@ -35,7 +35,7 @@ class LeaseSimulationTest {
                 from
                         + Long.getLong(
                                 "catamaran.sim.seeds",
-                                Boolean.getBoolean("catamaran.full") ? 200 : 4));
+                                Boolean.getBoolean("catamaran.full") ? 200 : 2));
     }
 
     @BeforeEach
