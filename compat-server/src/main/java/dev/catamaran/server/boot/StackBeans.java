@@ -82,14 +82,16 @@ class StackBeans {
             HttpMemberClient client,
             TransitionWatch watch,
             MemberRoster roster,
-            JRaftServer jraft) {
+            JRaftServer jraft,
+            Clockwork clockwork) {
         LegacyStack stack =
                 new LegacyStack(
                         settings.legacy(list.get()),
                         settings.home(),
                         client,
                         watch,
-                        roster::livingOurs);
+                        roster::livingOurs,
+                        clockwork);
         stack.accompany(jraft.storeOf14());
         return stack;
     }

@@ -2,15 +2,13 @@ package dev.catamaran.server.stack;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.stack.gate.TermFence;
-
 /**
  * On whose behalf a command is submitted, and what its sender knew.
  *
  * @param kind a client's write or a copy by the mirror
  * @param epoch the epoch the sender had applied when it decided; the stack's leader refuses a
  *     command whose epoch is not its own
- * @param term of the transition group, in which a mirror was assigned; see {@link TermFence}
+ * @param term of the transition group, in which a mirror was assigned; see {@code TermFence}
  */
 public record WriteOrigin(Kind kind, long epoch, long term) {
 

@@ -2,6 +2,7 @@ package dev.catamaran.server.sim;
 
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What a running member has of the log of a {@link SimRaft}, which alone changes it. */
@@ -9,6 +10,7 @@ final class SimCopy<E> {
 
     final SimProcess process;
     final BiConsumer<Long, E> onApplied;
+    LongConsumer onElected = term -> {};
     long applied;
     boolean slow;
     boolean deaf;

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +93,11 @@ final class SimRaft<E> {
         SimCopy<E> copy = new SimCopy<>(process, onApplied);
         copy.applied = from;
         copies.put(process.member(), copy);
+    }
+
+    /** Tells a member that has joined the term of each leadership it wins. */
+    void onElected(SimProcess process, LongConsumer listener) {
+        copy(process.member()).onElected = listener;
     }
 
     List<E> log() {
@@ -289,6 +295,7 @@ final class SimRaft<E> {
         elected.leads = next;
         office = next;
         world.note(elected.process.toString(), "leads " + name + " in term " + term);
+        elected.process.later(0, () -> elected.onElected.accept(next.term));
     }
 
     /** A leader that does not want to lead any more. */

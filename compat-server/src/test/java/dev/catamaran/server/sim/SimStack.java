@@ -23,7 +23,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A stack as one member sees it. Its log is simulated; who may write is told by the real gate. */
+/**
+ * A stack as one member sees it. Its log is simulated; writes pass the server's {@link EpochGate},
+ * by the same calls as in the stack that is simulated.
+ */
 final class SimStack implements RegistryStack, EpochGate.Led {
 
     /** What callers of a leader wait, as in the server. */
@@ -53,6 +56,13 @@ final class SimStack implements RegistryStack, EpochGate.Led {
         this.planted = planted;
         this.gate = new EpochGate(registry.stack(), this, planted.watchOfLeaders(watch), process);
         registry.raft().join(process, from, this::applied);
+        if (registry.stack() == Stack.LEGACY) {
+            registry.raft().onElected(process, this::elected);
+        }
+    }
+
+    private void elected(long term) {
+        gate.confirmAhead(term, retry -> process.later(0, retry));
     }
 
     private void applied(long index, Logged entry) {
@@ -112,6 +122,13 @@ final class SimStack implements RegistryStack, EpochGate.Led {
         }
         if (planted == Planted.EPOCH_IS_NOT_CHECKED && origin.kind() == WriteOrigin.Kind.CLIENT) {
             return propose(command, origin, term.get()).thenApply(SimStack::result);
+        }
+        if (stack() == Stack.LEGACY) {
+            Optional<String> refusal = gate.refusal(term.get(), Optional.of(origin));
+            return refusal.isPresent()
+                    ? done(new WriteResult.NotNow(refusal.get()))
+                    : gate.propose(() -> propose(command, origin, term.get()))
+                            .thenApply(SimStack::result);
         }
         return gate.admit(
                 term.get(),

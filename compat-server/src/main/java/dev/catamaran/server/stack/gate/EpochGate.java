@@ -14,18 +14,42 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Admits writes at the leader of a replicated group. A write is checked and proposed under one
- * lock, so the log is ordered by the epochs in which writes were admitted: a late write of the
- * mirror can never follow a client's write of a later epoch.
+ * Admits writes at the leader of a replicated group, in either stack. A write is checked and
+ * proposed in one atomic step, so the log is ordered by the epochs in which writes were admitted: a
+ * late write of the mirror can never follow a client's write of a later epoch.
+ *
+ * <p>A new leader may have missed a phase change, so it first has the transition group confirm the
+ * epoch. The stacks differ in what happens to writes meanwhile:
+ *
+ * <ul>
+ *   <li>JRaft holds them: {@link #admit}, then {@link #pass}, from any thread.
+ *   <li>The legacy raft refuses them: {@link #confirmAhead} when it starts to lead, then {@link
+ *       #refusal} for each write of a batch and {@link #propose} for the batch. These calls and
+ *       {@link #seal} must come from one thread, which makes check and proposal atomic.
+ * </ul>
  */
 public final class EpochGate {
 
     /** Shorter than the 5 s a forwarding member waits, so that its client gets a true answer. */
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * The first attempt of {@link #confirmAhead} is short: in a new cluster its timeout leads to
+     * the answer that nothing was ever decided, and clients wait only {@code catamaran.write.hold}.
+     */
+    private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(300);
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochGate.class);
 
     /** More writes than this at once on one leader are refused: each holds its payload. */
     static final int MAX_IN_FLIGHT = 8_192;
@@ -35,7 +59,7 @@ public final class EpochGate {
     private final TransitionWatch watch;
     private final Clockwork clockwork;
 
-    private final Set<Taken> inFlight = new HashSet<>();
+    private final Set<InFlight<?>> inFlight = new HashSet<>();
     private final TermFence terms = new TermFence();
     private long sealedBelow;
     private @Nullable Confirmation confirmation;
@@ -54,17 +78,25 @@ public final class EpochGate {
          * after this member's copy has come that far; fails when there is no majority in time.
          */
         CompletableFuture<Long> readIndex(Duration timeout);
+
+        /**
+         * Whether the transition group has no majority without this member right now. No phase
+         * change can then have been missed, and {@link #refusal} needs no confirmed epoch.
+         */
+        default boolean isInEveryTransitionMajority() {
+            return false;
+        }
     }
 
-    /** A write on its way; each is itself. */
-    private static final class Taken {
-        private final CompletableFuture<WriteResult> ended = new CompletableFuture<>();
+    /** An in-flight write, compared by identity. */
+    private static final class InFlight<T> {
+        private final CompletableFuture<T> ended = new CompletableFuture<>();
     }
 
     private record Confirmation(long term, CompletableFuture<TransitionView> view) {}
 
     /**
-     * A gatekeeper.
+     * Creates the gate of one group.
      *
      * @param stack the stack that the group is of
      * @param group what is written to
@@ -87,7 +119,7 @@ public final class EpochGate {
      */
     public CompletableFuture<WriteResult> admit(
             long term, Supplier<CompletableFuture<WriteResult>> work) {
-        Taken write = new Taken();
+        InFlight<WriteResult> write = new InFlight<>();
         if (!enter(write)) {
             return done(new WriteResult.NotNow("the leader of " + group.name() + " is busy"));
         }
@@ -100,7 +132,12 @@ public final class EpochGate {
                                         : done(
                                                 new WriteResult.NotNow(
                                                         "the epoch is not confirmed: " + error)))
-                .whenComplete((result, error) -> leave(write, result, error));
+                .exceptionally(error -> new WriteResult.Unknown("the leader failed: " + error))
+                .thenAccept(
+                        result -> {
+                            leave(write);
+                            write.ended.complete(result);
+                        });
         return write.ended;
     }
 
@@ -111,13 +148,7 @@ public final class EpochGate {
      * @return why not; empty if it was proposed
      */
     public synchronized Optional<String> pass(Optional<WriteOrigin> origin, Runnable propose) {
-        TransitionView view = watch.view();
-        WriteOrigin sender =
-                origin.orElseGet(
-                        () -> new WriteOrigin(WriteOrigin.Kind.CLIENT, view.upgrade().epoch()));
-        Optional<String> refusal =
-                GateRules.refusal(stack, view, sender, sealedBelow)
-                        .or(() -> terms.refusal(sender, watch.term()));
+        Optional<String> refusal = check(origin);
         if (refusal.isEmpty()) {
             clockwork.reach(Failpoint.WRITE_PROPOSING);
             propose.run();
@@ -126,36 +157,132 @@ public final class EpochGate {
         return refusal;
     }
 
+    /**
+     * Has the epoch confirmed for a new leadership before any write asks for it, and retries for as
+     * long as that leadership lasts.
+     *
+     * @param thread runs the retries
+     */
+    public void confirmAhead(long term, Executor thread) {
+        attempt(term, thread, FIRST_ATTEMPT_TIMEOUT);
+    }
+
+    private void attempt(long term, Executor thread, Duration timeout) {
+        String name = group.name();
+        ask(term, timeout)
+                .whenComplete(
+                        (view, failure) -> {
+                            if (failure == null) {
+                                LOG.info(
+                                        "{}-leader-confirmed leadership={} epoch={}",
+                                        name,
+                                        term,
+                                        view.upgrade().epoch());
+                            } else {
+                                LOG.debug(
+                                        "{}-leader-unconfirmed leadership={}", name, term, failure);
+                                retryLater(term, thread);
+                            }
+                        });
+    }
+
+    private void retryLater(long term, Executor thread) {
+        Runnable retry =
+                () -> {
+                    if (group.leaderTerm().equals(Optional.of(term))) {
+                        attempt(term, thread, RETRY_TIMEOUT);
+                    }
+                };
+        // a future that nobody completes times out after the pause, on the injected clock
+        clockwork
+                .within(new CompletableFuture<>(), RETRY_PAUSE)
+                .whenComplete((never, timedOut) -> thread.execute(retry));
+    }
+
+    /**
+     * Checks a write without waiting for the epoch to be confirmed.
+     *
+     * @param term the term in which this member leads
+     * @param origin who sent the write; empty for a Nacos server
+     * @return why the write is refused; empty if it may be proposed
+     */
+    public synchronized Optional<String> refusal(long term, Optional<WriteOrigin> origin) {
+        return isConfirmed(term) || group.isInEveryTransitionMajority()
+                ? check(origin)
+                : Optional.of("the leader has not confirmed the epoch since it was elected");
+    }
+
+    /**
+     * Proposes writes that {@link #refusal} has just let through, and counts them as in flight
+     * until their outcome is known.
+     */
+    public <T> CompletableFuture<T> propose(Supplier<CompletableFuture<T>> proposal) {
+        clockwork.reach(Failpoint.WRITE_PROPOSING);
+        CompletableFuture<T> outcome = proposal.get();
+        InFlight<T> write = new InFlight<>();
+        synchronized (this) {
+            inFlight.add(write);
+        }
+        clockwork.reach(Failpoint.WRITE_PROPOSED);
+        outcome.whenComplete(
+                (result, error) -> {
+                    leave(write);
+                    if (error == null) {
+                        write.ended.complete(result);
+                    } else {
+                        write.ended.completeExceptionally(error);
+                    }
+                });
+        return write.ended;
+    }
+
+    /** A write without an origin counts as a client's write of the current epoch. */
+    private Optional<String> check(Optional<WriteOrigin> origin) {
+        TransitionView view = watch.view();
+        WriteOrigin sender =
+                origin.orElseGet(
+                        () -> new WriteOrigin(WriteOrigin.Kind.CLIENT, view.upgrade().epoch()));
+        return GateRules.refusal(stack, view, sender, sealedBelow)
+                .or(() -> terms.refusal(sender, watch.term()));
+    }
+
+    private boolean isConfirmed(long term) {
+        Confirmation last = confirmation;
+        return last != null
+                && last.term() == term
+                && last.view().isDone()
+                && !last.view().isCompletedExceptionally();
+    }
+
     /** Asks the transition group once in each leadership; a failure is asked again next time. */
     private synchronized CompletableFuture<TransitionView> confirmed(long term) {
         Confirmation last = confirmation;
         if (last != null && last.term() == term && !last.view().isCompletedExceptionally()) {
             return last.view();
         }
-        CompletableFuture<TransitionView> asked = ask();
+        return ask(term, CONFIRM_TIMEOUT);
+    }
+
+    private synchronized CompletableFuture<TransitionView> ask(long term, Duration timeout) {
+        CompletableFuture<TransitionView> asked;
+        try {
+            asked = watch.confirm(timeout);
+        } catch (RuntimeException e) {
+            asked = CompletableFuture.failedFuture(e);
+        }
         confirmation = new Confirmation(term, asked);
         return asked;
     }
 
-    private CompletableFuture<TransitionView> ask() {
-        try {
-            return watch.confirm(CONFIRM_TIMEOUT);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private synchronized boolean enter(Taken write) {
+    private synchronized boolean enter(InFlight<?> write) {
         return inFlight.size() < MAX_IN_FLIGHT && inFlight.add(write);
     }
 
-    private void leave(Taken write, @Nullable WriteResult result, @Nullable Throwable error) {
+    private void leave(InFlight<?> write) {
         clockwork.reach(Failpoint.WRITE_ENDED);
         synchronized (this) {
             inFlight.remove(write);
         }
-        write.ended.complete(
-                result == null ? new WriteResult.Unknown("the leader failed: " + error) : result);
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.Optional;
  * its successor has copied: the term is its fencing token. Stands behind the {@link GateRules}, so
  * all that it sees is of the epoch of now. For one thread at a time.
  */
-public final class TermFence {
+final class TermFence {
 
     private long epoch;
     private long newestTerm;
@@ -18,7 +18,7 @@ public final class TermFence {
      *
      * @param knownTerm of the last leader of the transition group that this member has heard
      */
-    public Optional<String> refusal(WriteOrigin origin, long knownTerm) {
+    Optional<String> refusal(WriteOrigin origin, long knownTerm) {
         if (origin.term() == WriteOrigin.NO_TERM) {
             return Optional.empty();
         }

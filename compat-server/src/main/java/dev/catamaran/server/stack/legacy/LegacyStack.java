@@ -23,6 +23,7 @@ import dev.catamaran.server.stack.StackStatus;
 import dev.catamaran.server.stack.StoreOf14;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.TransitionView;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.io.IOException;
@@ -71,19 +72,21 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
      * @param client calls to other members
      * @param watch what this member knows of the transition
      * @param ours members of ours that are heard now, sorted, self included
+     * @param clockwork clock and failpoints of the epoch gate
      */
     public LegacyStack(
             LegacySettings settings,
             Path home,
             MemberClient client,
             TransitionWatch watch,
-            Supplier<List<String>> ours) {
+            Supplier<List<String>> ours,
+            Clockwork clockwork) {
         this.self = settings.self();
         this.store = new FileLegacyStore(home);
         this.watch = requireNonNull(watch, "watch is null");
         this.loop = new RaftLoop(settings, store, new Inside());
         this.calls = new RaftTransport(client, loop::post);
-        this.writeHandler = new LegacyWriteHandler(loop, table, watch);
+        this.writeHandler = new LegacyWriteHandler(loop, table, watch, clockwork);
         this.leaderClient = new LegacyLeaderClient(client, System::nanoTime);
         this.besideReal = new BesideReal(loop, client, leaderClient, watch, ours);
         this.forwarded = new ForwardedCommandHandler(loop, writeHandler, besideReal);

@@ -14,9 +14,8 @@ import dev.catamaran.server.stack.BatchScope;
 import dev.catamaran.server.stack.GroupCommitQueue;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
-import dev.catamaran.server.stack.gate.GateRules;
-import dev.catamaran.server.stack.gate.TermFence;
-import dev.catamaran.server.transition.TransitionView;
+import dev.catamaran.server.stack.gate.EpochGate;
+import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,25 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles writes at the leader of the legacy raft. It runs on the thread of the raft loop, so
  * nothing can come between admitting a command, reading the instance list and changing it.
  */
 final class LegacyWriteHandler {
-
-    private static final Logger LOG = LoggerFactory.getLogger(LegacyWriteHandler.class);
-    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(3);
-
-    /**
-     * The first time: where nothing was ever decided the answer is that there is none, and clients
-     * of a cluster that has just started are held no longer than {@code catamaran.write.hold}.
-     */
-    private static final Duration FIRST_CONFIRM_TIMEOUT = Duration.ofSeconds(1);
-
-    private static final Duration CONFIRM_PAUSE = Duration.ofMillis(300);
 
     /** Commands under way at once; more are refused at once. */
     private static final int MAX_QUEUED = 5_000;
@@ -55,61 +41,23 @@ final class LegacyWriteHandler {
     private final AtomicInteger queued = new AtomicInteger();
     private final Queue<ServiceBatches.Waiting> arrived = new ConcurrentLinkedQueue<>();
     private final BatchScope scope;
-    private final TermFence terms = new TermFence();
     private final RaftLoop loop;
     private final LegacyTable table;
-    private final TransitionWatch watch;
 
-    /** The leadership whose epoch the transition group has confirmed. Loop only. */
-    private long confirmedLeadership;
+    /** Called on the loop thread only. */
+    private final EpochGate gate;
 
-    /** Writes of epochs below this are over. Loop only. */
-    private long sealedBelow;
-
-    LegacyWriteHandler(RaftLoop loop, LegacyTable table, TransitionWatch watch) {
+    LegacyWriteHandler(
+            RaftLoop loop, LegacyTable table, TransitionWatch watch, Clockwork clockwork) {
         this.loop = loop;
         this.scope = new BatchScope(() -> loop.run(this::takeArrived));
         this.table = table;
-        this.watch = watch;
+        this.gate = new EpochGate(Stack.LEGACY, new GatedRaft(), watch, clockwork);
     }
 
     /** A leadership can take changes: the epoch is confirmed first. Loop thread. */
     void onReady(long leadership) {
-        confirmEpoch(leadership, FIRST_CONFIRM_TIMEOUT);
-    }
-
-    private void confirmEpoch(long leadership, Duration timeout) {
-        watch.confirm(timeout)
-                .whenComplete(
-                        (view, failure) ->
-                                loop.run(
-                                        () -> {
-                                            if (failure == null) {
-                                                onConfirmed(leadership, view);
-                                            } else {
-                                                onUnconfirmed(leadership, failure);
-                                            }
-                                        }));
-    }
-
-    private void onConfirmed(long leadership, TransitionView view) {
-        confirmedLeadership = leadership;
-        LOG.info(
-                "legacy-leader-confirmed leadership={} epoch={}",
-                leadership,
-                view.upgrade().epoch());
-    }
-
-    private void onUnconfirmed(long leadership, Throwable failure) {
-        boolean still =
-                loop.current()
-                        .filter(now -> now.isServing() && now.leadership() == leadership)
-                        .isPresent();
-        if (still) {
-            LOG.debug("legacy-leader-unconfirmed leadership={}", leadership, failure);
-            CompletableFuture.delayedExecutor(CONFIRM_PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> loop.run(() -> confirmEpoch(leadership, CONFIRM_TIMEOUT)));
-        }
+        gate.confirmAhead(leadership, loop::run);
     }
 
     CompletableFuture<CommandCodec.Result> submit(RegistryCommand command, WriteOrigin origin) {
@@ -176,7 +124,7 @@ final class LegacyWriteHandler {
 
     /** Refuses what may not be written now. */
     private boolean isOver(ServiceBatches.Waiting waiting) {
-        Optional<String> refusal = refusal(waiting.origin());
+        Optional<String> refusal = refusal(Optional.of(waiting.origin()));
         refusal.ifPresent(
                 because -> waiting.result().complete(notDone(new WriteResult.NotNow(because))));
         return waiting.result().isDone();
@@ -207,8 +155,13 @@ final class LegacyWriteHandler {
                 now);
     }
 
-    /** Loop thread. */
+    /** Proposes changes that the gate has just let through. Loop thread. */
     private CompletableFuture<CommandCodec.Result> carryOut(
+            List<WritePlan.Piece> pieces, Set<String> senders) {
+        return gate.propose(() -> propose(pieces, senders));
+    }
+
+    private CompletableFuture<CommandCodec.Result> propose(
             List<WritePlan.Piece> pieces, Set<String> senders) {
         if (pieces.isEmpty()) {
             long timeoutMs = LegacySettings.PUBLISH_TIMEOUT.toMillis();
@@ -268,24 +221,16 @@ final class LegacyWriteHandler {
     CompletableFuture<Optional<Long>> seal(long epoch, Duration timeout) {
         CompletableFuture<Optional<Long>> sealed = new CompletableFuture<>();
         loop.run(
-                () -> {
-                    sealedBelow = Math.max(sealedBelow, epoch);
-                    if (loop.current().filter(MemberState::isLeader).isEmpty()) {
-                        sealed.complete(Optional.empty());
-                        return;
-                    }
-                    CompletableFuture<Long> position = new CompletableFuture<>();
-                    loop.propose(id -> new Event.ConfirmWanted(id, timeout.toMillis()))
-                            .thenAccept(outcome -> complete(position, outcome));
-                    position.whenComplete(
-                            (packed, failure) -> {
-                                if (failure == null) {
-                                    sealed.complete(Optional.of(packed));
-                                } else {
-                                    sealed.completeExceptionally(failure);
-                                }
-                            });
-                });
+                () ->
+                        gate.seal(epoch, timeout)
+                                .whenComplete(
+                                        (position, failure) -> {
+                                            if (failure == null) {
+                                                sealed.complete(position);
+                                            } else {
+                                                sealed.completeExceptionally(failure);
+                                            }
+                                        }));
         return sealed.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -294,11 +239,9 @@ final class LegacyWriteHandler {
         CompletableFuture<RaftReply> reply = new CompletableFuture<>();
         loop.run(
                 () -> {
-                    WriteOrigin origin =
-                            new WriteOrigin(
-                                    WriteOrigin.Kind.CLIENT, watch.view().upgrade().epoch());
                     Optional<String> stop =
-                            refusal(origin).or(() -> value.flatMap(text -> refusal(key, text)));
+                            refusal(Optional.empty())
+                                    .or(() -> value.flatMap(text -> refusal(key, text)));
                     if (stop.isPresent()) {
                         reply.complete(failed(key, stop.get()));
                         return;
@@ -329,29 +272,49 @@ final class LegacyWriteHandler {
     }
 
     /** Why no write may be taken now. Loop thread. */
-    private Optional<String> refusal(WriteOrigin origin) {
+    private Optional<String> refusal(Optional<WriteOrigin> origin) {
         Optional<MemberState> state = loop.current();
         if (state.isEmpty() || !state.get().isServing()) {
             return Optional.of("this member does not lead the legacy raft, or not yet");
         }
-        boolean confirmed =
-                state.get().leadership() == confirmedLeadership
-                        || nothingIsDecidedWithoutThis(state.get());
-        return confirmed
-                ? GateRules.refusal(Stack.LEGACY, watch.view(), origin, sealedBelow)
-                        .or(() -> terms.refusal(origin, watch.term()))
-                : Optional.of("the leader has not confirmed the epoch since it was elected");
+        return gate.refusal(state.get().leadership(), origin);
     }
 
-    /**
-     * Whether so many members are real servers, and answer this leader as such now, that the
-     * transition group has no majority without this member: what it has applied is the last word,
-     * and it needs nobody to confirm it. (With a real 1.x server present the primary is legacy.)
-     */
-    private static boolean nothingIsDecidedWithoutThis(MemberState state) {
-        int all = state.peers().size();
-        int real = state.realFollowers();
-        return real > 0 && all - real - 1 < all / 2 + 1;
+    /** The legacy raft as the gate sees it. Loop thread. */
+    private final class GatedRaft implements EpochGate.Led {
+
+        @Override
+        public String name() {
+            return LegacyStack.GROUP;
+        }
+
+        @Override
+        public Optional<Long> leaderTerm() {
+            return loop.current().filter(MemberState::isLeader).map(MemberState::leadership);
+        }
+
+        @Override
+        public CompletableFuture<Long> readIndex(Duration timeout) {
+            return confirm(timeout);
+        }
+
+        /**
+         * Nacos 1.x servers do not vote in the transition group. While enough of them follow this
+         * leader, the other members are no majority. (With one present, the primary is legacy.)
+         */
+        @Override
+        public boolean isInEveryTransitionMajority() {
+            return loop.current()
+                    .filter(
+                            state ->
+                                    othersLackMajority(state.peers().size(), state.realFollowers()))
+                    .isPresent();
+        }
+    }
+
+    /** Whether the members besides this one and the Nacos servers among them are no majority. */
+    private static boolean othersLackMajority(int members, int nacosServers) {
+        return nacosServers > 0 && members - nacosServers - 1 < members / 2 + 1;
     }
 
     private static CommandCodec.Result notDone(WriteResult result) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.mirror.FirstCopy;
+import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.ManualWatch;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,8 @@ class FirstCopyBackBenchmark {
                                 homes.resolve(leads + member.replace(':', '_')),
                                 new LoopbackClient(member, stacks, LoopbackClient.nobodyCutOff()),
                                 new ManualWatch(JRAFT),
-                                () -> MEMBERS);
+                                () -> MEMBERS,
+                                Clockwork.MACHINE);
                 stack.start();
                 stacks.put(member, stack);
             }

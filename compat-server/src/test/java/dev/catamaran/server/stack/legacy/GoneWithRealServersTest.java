@@ -16,6 +16,7 @@ import dev.catamaran.server.stack.StoreOf14;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.stack.legacy.LegacySettings.Rules;
+import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.ManualWatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ class GoneWithRealServersTest {
                         home,
                         new LoopbackClient(SELF, Map.of(), LoopbackClient.nobodyCutOff()),
                         watch,
-                        () -> List.of(SELF));
+                        () -> List.of(SELF),
+                        Clockwork.MACHINE);
         stack.accompany(group);
         keeper =
                 new RulesKeeper(

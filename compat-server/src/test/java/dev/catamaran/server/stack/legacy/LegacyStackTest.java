@@ -16,6 +16,7 @@ import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.ManualWatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -300,7 +301,8 @@ class LegacyStackTest {
                         home(member),
                         new LoopbackClient(member, stacks, cutOff),
                         watch,
-                        () -> MEMBERS);
+                        () -> MEMBERS,
+                        Clockwork.MACHINE);
         stack.start();
         stacks.put(member, stack);
     }

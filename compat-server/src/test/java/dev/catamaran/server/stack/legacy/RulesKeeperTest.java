@@ -22,6 +22,7 @@ import dev.catamaran.server.member.RaftView;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.stack.legacy.LegacySettings.Rules;
+import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.ManualWatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ class RulesKeeperTest {
                             home(member),
                             client(member),
                             new ManualWatch(UpgradeState.START),
-                            () -> MEMBERS);
+                            () -> MEMBERS,
+                            Clockwork.MACHINE);
             RulesKeeper keeper =
                     new RulesKeeper(
                             stack,
