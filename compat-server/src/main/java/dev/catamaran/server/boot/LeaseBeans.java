@@ -10,6 +10,7 @@ import dev.catamaran.server.lease.LeaseLimits;
 import dev.catamaran.server.lease.LeaseNode;
 import dev.catamaran.server.lease.LeaseReplicator;
 import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseState;
 import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.LeaseTransport;
 import dev.catamaran.server.lease.Topology;
@@ -23,7 +24,7 @@ import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.PeerConnections;
-import dev.catamaran.server.meter.Meter;
+import dev.catamaran.server.meter.GaugeSource;
 import dev.catamaran.server.meter.Metric;
 import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.settings.ServerSettings;
@@ -31,6 +32,7 @@ import dev.catamaran.server.stack.jraft.JRaftServer;
 import dev.catamaran.server.startup.StartChecks;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.HomeCluster;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
@@ -163,21 +165,24 @@ class LeaseBeans {
     }
 
     @Bean
-    Meter leaseMeter(LeaseService leases, ClientConnections connections, PushService push) {
-        return scrape -> {
-            scrape.put(Metric.LEASES, leases.call(LeaseTable::size));
-            scrape.put(Metric.LEASE_BYTES, leases.call(LeaseTable::bytes));
-            scrape.put(Metric.LEASES_LOADED, leases.isLoaded());
-            leases.removals()
-                    .forEach(
-                            (cause, count) ->
-                                    scrape.put(
-                                            Metric.LEASES_ENDED,
-                                            count,
-                                            "cause",
-                                            cause.name().toLowerCase(Locale.ROOT)));
-            scrape.put(Metric.CLIENT_CONNECTIONS, connections.size());
-            scrape.put(Metric.SUBSCRIPTIONS, push.size());
+    GaugeSource leaseMeter(
+            MeterRegistry registry,
+            LeaseService leases,
+            ClientConnections connections,
+            PushService push) {
+        for (LeaseState cause : leases.removals().keySet()) {
+            Metric.LEASES_ENDED.track(
+                    registry,
+                    () -> leases.removals().getOrDefault(cause, 0L),
+                    "cause",
+                    cause.name().toLowerCase(Locale.ROOT));
+        }
+        return gauges -> {
+            gauges.put(Metric.LEASES, leases.call(LeaseTable::size));
+            gauges.put(Metric.LEASE_BYTES, leases.call(LeaseTable::bytes));
+            gauges.put(Metric.LEASES_LOADED, leases.isLoaded());
+            gauges.put(Metric.CLIENT_CONNECTIONS, connections.size());
+            gauges.put(Metric.SUBSCRIPTIONS, push.size());
         };
     }
 }

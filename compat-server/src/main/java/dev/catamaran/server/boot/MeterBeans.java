@@ -1,8 +1,8 @@
 package dev.catamaran.server.boot;
 
-import dev.catamaran.server.meter.Meter;
+import dev.catamaran.server.meter.GaugeSource;
 import dev.catamaran.server.meter.NetworkMeter;
-import dev.catamaran.server.meter.Scrape;
+import dev.catamaran.server.meter.PrometheusExporter;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -11,7 +11,6 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.model.registry.MultiCollector;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -21,10 +20,9 @@ import org.springframework.context.annotation.Configuration;
 class MeterBeans {
 
     @Bean
-    PrometheusMeterRegistry meterRegistry(List<Meter> meters, JvmGcMetrics collections) {
+    PrometheusMeterRegistry meterRegistry(JvmGcMetrics collections) {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        MultiCollector own = () -> Scrape.of(meters);
-        registry.getPrometheusRegistry().register(own);
+        new NetworkMeter().bindTo(registry);
         collections.bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -35,8 +33,8 @@ class MeterBeans {
     }
 
     @Bean
-    NetworkMeter networkMeter() {
-        return new NetworkMeter();
+    PrometheusExporter exporter(PrometheusMeterRegistry registry, List<GaugeSource> sources) {
+        return new PrometheusExporter(registry, sources);
     }
 
     /** Listens to the collectors of the machine until it is closed. */

@@ -26,6 +26,7 @@ import dev.catamaran.server.transition.AuditTrail;
 import dev.catamaran.server.transition.TransitionGroup;
 import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.write.WriteService;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,13 +46,13 @@ class ProofBeans {
     private static final Duration CHECKPOINT_REST = Duration.ofSeconds(2);
 
     @Bean
-    StackMeter stackMeter() {
-        return new StackMeter(System::nanoTime);
+    StackMeter stackMeter(MeterRegistry registry) {
+        return new StackMeter(registry, System::nanoTime);
     }
 
     @Bean
-    FenceMeter fenceMeter(TransitionWatch watch) {
-        return new FenceMeter(watch, System::nanoTime);
+    FenceMeter fenceMeter(MeterRegistry registry, TransitionWatch watch) {
+        return new FenceMeter(registry, watch, System::nanoTime);
     }
 
     @Bean

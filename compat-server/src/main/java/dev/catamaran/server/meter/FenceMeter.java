@@ -6,6 +6,8 @@ import dev.catamaran.judgement.Fence;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.transition.TransitionWatch;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -14,12 +16,12 @@ import java.util.function.LongSupplier;
  * How long this member had no stack to write to, fence by fence: from the moment it acts on a fence
  * to the moment it acts on what came of it.
  */
-public final class FenceMeter implements Meter {
+public final class FenceMeter {
 
     private final TransitionWatch watch;
     private final LongSupplier nanoClock;
-    private final Timings through = new Timings(Metric.FENCE_SECONDS, "outcome", "through");
-    private final Timings back = new Timings(Metric.FENCE_SECONDS, "outcome", "back");
+    private final Timer through;
+    private final Timer back;
     private volatile Optional<Duration> last = Optional.empty();
 
     /** Touched by one change at a time. */
@@ -33,9 +35,11 @@ public final class FenceMeter implements Meter {
      * @param watch what this member acts on
      * @param nanoClock a clock that only goes forward
      */
-    public FenceMeter(TransitionWatch watch, LongSupplier nanoClock) {
+    public FenceMeter(MeterRegistry registry, TransitionWatch watch, LongSupplier nanoClock) {
         this.watch = requireNonNull(watch, "watch is null");
         this.nanoClock = requireNonNull(nanoClock, "nanoClock is null");
+        this.through = Metric.FENCE_SECONDS.timer(registry, "outcome", "through");
+        this.back = Metric.FENCE_SECONDS.timer(registry, "outcome", "back");
     }
 
     /** Follows the transition from now on. */
@@ -58,18 +62,12 @@ public final class FenceMeter implements Meter {
     }
 
     private void ended(Up ended, Phase phase, long tookNanos) {
-        (phase == ended.fence().to() ? through : back).add(tookNanos);
+        (phase == ended.fence().to() ? through : back).record(Duration.ofNanos(tookNanos));
         last = Optional.of(Duration.ofNanos(tookNanos));
     }
 
     /** The last fence that this member has seen from its beginning to its end. */
     public Optional<Duration> last() {
         return last;
-    }
-
-    @Override
-    public void read(Scrape scrape) {
-        through.read(scrape);
-        back.read(scrape);
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /** Where the cluster is as this member knows it, and what its copies hold. */
-public final class MemberMeter implements Meter {
+public final class MemberMeter implements GaugeSource {
 
     private final TransitionWatch watch;
     private final MemberDirectory members;
@@ -56,31 +56,31 @@ public final class MemberMeter implements Meter {
     }
 
     @Override
-    public void read(Scrape scrape) {
+    public void read(GaugeValues gauges) {
         TransitionView view = watch.view();
         for (Phase phase : Phase.values()) {
             boolean here = view.phaseKnown() && view.upgrade().phase() == phase;
-            scrape.put(Metric.PHASE, here, "phase", phase.name());
+            gauges.put(Metric.PHASE, here, "phase", phase.name());
         }
         if (view.phaseKnown()) {
-            scrape.put(Metric.EPOCH, view.upgrade().epoch());
-            scrape.put(Metric.HELD, view.upgrade().held());
+            gauges.put(Metric.EPOCH, view.upgrade().epoch());
+            gauges.put(Metric.HELD, view.upgrade().held());
         }
-        scrape.put(Metric.READY, now.ready().getAsBoolean());
-        scrape.put(Metric.DECIDES, now.decides().getAsBoolean());
-        scrape.put(Metric.WRITES_WAITING, now.writesWaiting().getAsInt());
+        gauges.put(Metric.READY, now.ready().getAsBoolean());
+        gauges.put(Metric.DECIDES, now.decides().getAsBoolean());
+        gauges.put(Metric.WRITES_WAITING, now.writesWaiting().getAsInt());
         for (MemberInfo member : members.members()) {
             boolean up = member.self() || member.reachable().orElse(false);
-            scrape.put(Metric.MEMBER_UP, up, "member", member.address());
+            gauges.put(Metric.MEMBER_UP, up, "member", member.address());
         }
         for (Stack id : Stack.values()) {
             RegistryStack stack = stack(id);
             String[] label = {"stack", StackMeter.word(id)};
-            scrape.put(Metric.SERVICES, stack.table().serviceCount(), label);
-            scrape.put(Metric.INSTANCES, stack.table().instanceCount(), label);
-            scrape.put(Metric.STACK_READY, stack.status().ready(), label);
+            gauges.put(Metric.SERVICES, stack.table().serviceCount(), label);
+            gauges.put(Metric.INSTANCES, stack.table().instanceCount(), label);
+            gauges.put(Metric.STACK_READY, stack.status().ready(), label);
         }
-        scrape.put(
+        gauges.put(
                 Metric.DIGESTS_EQUAL,
                 stack(Stack.LEGACY).table().digest().equals(stack(Stack.JRAFT).table().digest()));
     }

@@ -2,6 +2,14 @@ package dev.catamaran.server.meter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.stream.DoubleStream;
+
 /**
  * Every figure there is. Names are stable: alerts and dashboards of others stand on them. {@code
  * docs/reference/metrics.md} tells each, and a test holds the two together.
@@ -84,6 +92,12 @@ public enum Metric {
 
     private static final String PREFIX = "catamaran_";
 
+    /** Histogram buckets, from a write to a fast disk to the longest that a fence may stay up. */
+    private static final Duration[] BUCKETS =
+            DoubleStream.of(1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000)
+                    .mapToObj(ms -> Duration.ofNanos(Math.round(ms * 1e6)))
+                    .toArray(Duration[]::new);
+
     private final String id;
     private final Type type;
     private final String help;
@@ -106,5 +120,41 @@ public enum Metric {
     /** One line for people. */
     public String help() {
         return help;
+    }
+
+    /**
+     * Registers one series of this histogram.
+     *
+     * @param labels names and values in turn
+     */
+    public Timer timer(MeterRegistry registry, String... labels) {
+        require(Type.HISTOGRAM);
+        return Timer.builder(id)
+                .description(help)
+                .tags(labels)
+                .serviceLevelObjectives(BUCKETS)
+                .register(registry);
+    }
+
+    /** Registers one series of this counter. */
+    public Counter counter(MeterRegistry registry, String... labels) {
+        require(Type.COUNTER);
+        return Counter.builder(id).description(help).tags(labels).register(registry);
+    }
+
+    /** Registers one series of this counter, whose count is kept elsewhere. */
+    public void track(MeterRegistry registry, LongSupplier count, String... labels) {
+        require(Type.COUNTER);
+        // Micrometer holds the object weakly and the function strongly, so the function keeps count
+        FunctionCounter.builder(id, this, metric -> (double) count.getAsLong())
+                .description(help)
+                .tags(labels)
+                .register(registry);
+    }
+
+    void require(Type wanted) {
+        if (type != wanted) {
+            throw new IllegalArgumentException(id + " is a " + type + ", not a " + wanted);
+        }
     }
 }

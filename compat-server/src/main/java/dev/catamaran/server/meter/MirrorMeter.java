@@ -8,7 +8,7 @@ import dev.catamaran.server.mirror.PassReport;
 import java.util.function.LongSupplier;
 
 /** Figures of the mirror; those of its state are there only on the member that runs it. */
-public final class MirrorMeter implements Meter {
+public final class MirrorMeter implements GaugeSource {
 
     private static final double MILLIS = 1e3;
 
@@ -27,27 +27,27 @@ public final class MirrorMeter implements Meter {
     }
 
     @Override
-    public void read(Scrape scrape) {
+    public void read(GaugeValues gauges) {
         MirrorStatus status = mirror.status();
-        scrape.put(Metric.MIRROR_RUNNING, status.running());
+        gauges.put(Metric.MIRROR_RUNNING, status.running());
         if (!status.running()) {
             return;
         }
-        scrape.put(Metric.MIRROR_LAG_RECORDS, mirror.lagRecords());
-        scrape.put(Metric.MIRROR_LAG_SERVICES, status.lagServices());
-        scrape.put(Metric.MIRROR_LAG_SECONDS, status.lagMs() / MILLIS);
+        gauges.put(Metric.MIRROR_LAG_RECORDS, mirror.lagRecords());
+        gauges.put(Metric.MIRROR_LAG_SERVICES, status.lagServices());
+        gauges.put(Metric.MIRROR_LAG_SECONDS, status.lagMs() / MILLIS);
         PassReport pass = mirror.lastPass();
         pass.heldBack()
                 .forEach(
                         (kind, held) ->
-                                scrape.put(Metric.MIRROR_QUARANTINED, held, "record", kind.word()));
+                                gauges.put(Metric.MIRROR_QUARANTINED, held, "record", kind.word()));
         pass.took()
                 .ifPresent(
-                        took -> scrape.put(Metric.MIRROR_FULL_PASS_SECONDS, took.toNanos() / 1e9));
+                        took -> gauges.put(Metric.MIRROR_FULL_PASS_SECONDS, took.toNanos() / 1e9));
         status.fullPassAtMs()
                 .ifPresent(
                         atMs ->
-                                scrape.put(
+                                gauges.put(
                                         Metric.MIRROR_FULL_PASS_AGE_SECONDS,
                                         Math.max(0, wallMs.getAsLong() - atMs) / MILLIS));
     }

@@ -2,18 +2,22 @@ package dev.catamaran.server.meter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How much of what this machine sends over TCP is lost on the way. A network that loses packets
  * looks like slow members, elections and timeouts everywhere; nothing else tells it apart from
  * them. Linux counts it; elsewhere the figures are missing.
  */
-public final class NetworkMeter implements Meter {
+public final class NetworkMeter implements MeterBinder {
 
     private static final Path KERNEL = Path.of("/proc/net/snmp");
     private static final String TCP = "Tcp:";
@@ -29,7 +33,27 @@ public final class NetworkMeter implements Meter {
     }
 
     @Override
-    public void read(Scrape scrape) {
+    public void bindTo(MeterRegistry registry) {
+        track(registry, Metric.TCP_SENT, "OutSegs");
+        track(registry, Metric.TCP_REPEATED, "RetransSegs");
+    }
+
+    private void track(MeterRegistry registry, Metric metric, String name) {
+        read(name)
+                .ifPresent(
+                        first -> {
+                            // a failed read repeats the last count: a drop would look like a reboot
+                            AtomicLong last = new AtomicLong(first);
+                            metric.track(
+                                    registry,
+                                    () -> {
+                                        read(name).ifPresent(last::set);
+                                        return last.get();
+                                    });
+                        });
+    }
+
+    private OptionalLong read(String name) {
         List<List<String>> tcp;
         try {
             tcp =
@@ -38,23 +62,18 @@ public final class NetworkMeter implements Meter {
                             .map(line -> List.of(line.split(" ", -1)))
                             .toList();
         } catch (IOException notLinux) {
-            return;
+            return OptionalLong.empty();
         }
         // a line of names, and one of numbers
-        if (tcp.size() == 2 && tcp.get(0).size() == tcp.get(1).size()) {
-            put(scrape, Metric.TCP_SENT, "OutSegs", tcp);
-            put(scrape, Metric.TCP_REPEATED, "RetransSegs", tcp);
+        if (tcp.size() != 2
+                || tcp.get(0).size() != tcp.get(1).size()
+                || !tcp.get(0).contains(name)) {
+            return OptionalLong.empty();
         }
-    }
-
-    private static void put(Scrape scrape, Metric metric, String name, List<List<String>> tcp) {
-        int at = tcp.get(0).indexOf(name);
-        if (at >= 0) {
-            try {
-                scrape.put(metric, Long.parseLong(tcp.get(1).get(at)));
-            } catch (NumberFormatException odd) {
-                // a figure that cannot be read is none
-            }
+        try {
+            return OptionalLong.of(Long.parseLong(tcp.get(1).get(tcp.get(0).indexOf(name))));
+        } catch (NumberFormatException unreadable) {
+            return OptionalLong.empty();
         }
     }
 }

@@ -8,26 +8,29 @@ import dev.catamaran.server.mirror.CommandKind;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
  * Stands before both stacks and counts what is written to them: how long clients waited for each,
  * and what the mirror copied.
  */
-public final class StackMeter implements Meter {
+public final class StackMeter {
 
     private final LongSupplier nanoClock;
-    private final Map<Stack, Map<Outcome, Timings>> clients = new EnumMap<>(Stack.class);
-    private final Map<CommandKind, LongAdder> copied = counters();
-    private final Map<CommandKind, LongAdder> failed = counters();
+    private final Map<Stack, Map<Outcome, Timer>> clients = new EnumMap<>(Stack.class);
+    private final Map<CommandKind, Counter> copied;
+    private final Map<CommandKind, Counter> failed;
 
     /** How a write ended; see {@link WriteResult}. */
     private enum Outcome {
@@ -48,32 +51,30 @@ public final class StackMeter implements Meter {
     }
 
     /**
-     * Nothing has been counted.
+     * Registers all series, at zero.
      *
      * @param nanoClock a clock that only goes forward
      */
-    public StackMeter(LongSupplier nanoClock) {
+    public StackMeter(MeterRegistry registry, LongSupplier nanoClock) {
         this.nanoClock = requireNonNull(nanoClock, "nanoClock is null");
+        this.copied = counters(registry, Metric.MIRROR_COPIED);
+        this.failed = counters(registry, Metric.MIRROR_FAILED);
         for (Stack stack : Stack.values()) {
-            Map<Outcome, Timings> timings = new EnumMap<>(Outcome.class);
+            Map<Outcome, Timer> timers = new EnumMap<>(Outcome.class);
             for (Outcome outcome : Outcome.values()) {
-                timings.put(
+                timers.put(
                         outcome,
-                        new Timings(
-                                Metric.WRITE_SECONDS,
-                                "stack",
-                                word(stack),
-                                "outcome",
-                                word(outcome)));
+                        Metric.WRITE_SECONDS.timer(
+                                registry, "stack", word(stack), "outcome", word(outcome)));
             }
-            clients.put(stack, timings);
+            clients.put(stack, timers);
         }
     }
 
-    private static Map<CommandKind, LongAdder> counters() {
-        Map<CommandKind, LongAdder> counters = new EnumMap<>(CommandKind.class);
+    private static Map<CommandKind, Counter> counters(MeterRegistry registry, Metric metric) {
+        Map<CommandKind, Counter> counters = new EnumMap<>(CommandKind.class);
         for (CommandKind kind : CommandKind.values()) {
-            counters.put(kind, new LongAdder());
+            counters.put(kind, metric.counter(registry, "record", kind.word()));
         }
         return Collections.unmodifiableMap(counters);
     }
@@ -116,29 +117,21 @@ public final class StackMeter implements Meter {
                             Outcome outcome =
                                     failure == null ? Outcome.of(result) : Outcome.UNKNOWN;
                             if (origin.kind() == WriteOrigin.Kind.CLIENT) {
-                                timings(id, outcome).add(nanoClock.getAsLong() - begunNanos);
+                                timer(id, outcome)
+                                        .record(
+                                                Duration.ofNanos(
+                                                        nanoClock.getAsLong() - begunNanos));
                             } else {
                                 count(outcome == Outcome.DONE ? copied : failed, command);
                             }
                         });
     }
 
-    private Timings timings(Stack id, Outcome outcome) {
+    private Timer timer(Stack id, Outcome outcome) {
         return requireNonNull(requireNonNull(clients.get(id)).get(outcome));
     }
 
-    private static void count(Map<CommandKind, LongAdder> counters, RegistryCommand command) {
+    private static void count(Map<CommandKind, Counter> counters, RegistryCommand command) {
         requireNonNull(counters.get(CommandKind.of(command))).increment();
-    }
-
-    @Override
-    public void read(Scrape scrape) {
-        clients.values().forEach(one -> one.values().forEach(timings -> timings.read(scrape)));
-        copied.forEach(
-                (kind, count) ->
-                        scrape.put(Metric.MIRROR_COPIED, count.sum(), "record", kind.word()));
-        failed.forEach(
-                (kind, count) ->
-                        scrape.put(Metric.MIRROR_FAILED, count.sum(), "record", kind.word()));
     }
 }

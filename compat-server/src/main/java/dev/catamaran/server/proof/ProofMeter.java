@@ -3,13 +3,13 @@ package dev.catamaran.server.proof;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
-import dev.catamaran.server.meter.Meter;
+import dev.catamaran.server.meter.GaugeSource;
+import dev.catamaran.server.meter.GaugeValues;
 import dev.catamaran.server.meter.Metric;
-import dev.catamaran.server.meter.Scrape;
 import java.util.function.LongSupplier;
 
 /** Figures of what is compared in the background; each is there only where it is compared. */
-public final class ProofMeter implements Meter {
+public final class ProofMeter implements GaugeSource {
 
     private static final double MILLIS = 1e3;
 
@@ -31,15 +31,15 @@ public final class ProofMeter implements Meter {
     }
 
     @Override
-    public void read(Scrape scrape) {
+    public void read(GaugeValues gauges) {
         wayBack.known()
                 .filter(known -> known.lookedAtMs().isPresent())
-                .ifPresent(known -> read(known, scrape));
+                .ifPresent(known -> read(known, gauges));
         Copies known = copies.report().copies();
         if (known.lookedAtMs().isEmpty()) {
             return;
         }
-        scrape.put(Metric.COPIES_AGE_SECONDS, age(known.lookedAtMs().getAsLong()));
+        gauges.put(Metric.COPIES_AGE_SECONDS, age(known.lookedAtMs().getAsLong()));
         for (String member : known.members()) {
             for (Stack stack : Stack.values()) {
                 long differing =
@@ -47,7 +47,7 @@ public final class ProofMeter implements Meter {
                                 .filter(place -> place.member().equals(member))
                                 .filter(place -> place.stack() == stack)
                                 .count();
-                scrape.put(
+                gauges.put(
                         Metric.COPIES_DIFFERING,
                         differing,
                         "member",
@@ -58,11 +58,11 @@ public final class ProofMeter implements Meter {
         }
     }
 
-    private void read(WayBack known, Scrape scrape) {
-        scrape.put(Metric.WAY_BACK_GOOD, known.good());
-        scrape.put(Metric.WAY_BACK_RECORDS, known.records());
-        scrape.put(Metric.WAY_BACK_VERIFIED_RECORDS, known.verified());
-        known.verifiedAtMs().ifPresent(atMs -> scrape.put(Metric.WAY_BACK_AGE_SECONDS, age(atMs)));
+    private void read(WayBack known, GaugeValues gauges) {
+        gauges.put(Metric.WAY_BACK_GOOD, known.good());
+        gauges.put(Metric.WAY_BACK_RECORDS, known.records());
+        gauges.put(Metric.WAY_BACK_VERIFIED_RECORDS, known.verified());
+        known.verifiedAtMs().ifPresent(atMs -> gauges.put(Metric.WAY_BACK_AGE_SECONDS, age(atMs)));
     }
 
     private double age(long atMs) {

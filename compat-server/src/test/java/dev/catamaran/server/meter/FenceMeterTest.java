@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.transition.ManualWatch;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,8 @@ class FenceMeterTest {
 
     private final AtomicLong nowNanos = new AtomicLong();
     private final ManualWatch watch = new ManualWatch(MIRRORING);
-    private final FenceMeter meter = new FenceMeter(watch, nowNanos::get);
+    private final PrometheusMeterRegistry registry = Registries.empty();
+    private final FenceMeter meter = new FenceMeter(registry, watch, nowNanos::get);
 
     @Test
     void aFenceIsTimedFromItsBeginningToWhatCameOfIt() {
@@ -63,6 +65,6 @@ class FenceMeterTest {
     }
 
     private String text() {
-        return Text.of(meter);
+        return registry.scrape();
     }
 }

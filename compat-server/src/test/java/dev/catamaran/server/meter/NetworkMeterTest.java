@@ -2,6 +2,7 @@ package dev.catamaran.server.meter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,25 @@ class NetworkMeterTest {
 
     private String read(String counters) throws IOException {
         Path file = Files.writeString(folder.resolve("snmp"), counters);
-        return Text.of(new NetworkMeter(file));
+        return scrape(file);
+    }
+
+    private static String scrape(Path counters) {
+        PrometheusMeterRegistry registry = Registries.empty();
+        new NetworkMeter(counters).bindTo(registry);
+        return registry.scrape();
+    }
+
+    @Test
+    void followsTheKernelAndKeepsTheLastCountWhenAReadFails() throws IOException {
+        Path file = Files.writeString(folder.resolve("snmp"), "Tcp: OutSegs\nTcp: 1\n");
+        PrometheusMeterRegistry registry = Registries.empty();
+        new NetworkMeter(file).bindTo(registry);
+
+        Files.writeString(file, "Tcp: OutSegs\nTcp: 2\n");
+        assertThat(registry.scrape()).contains("catamaran_tcp_segments_sent_total 2.0\n");
+        Files.delete(file);
+        assertThat(registry.scrape()).contains("catamaran_tcp_segments_sent_total 2.0\n");
     }
 
     @Test
@@ -37,7 +56,6 @@ class NetworkMeterTest {
     void hasNoFiguresWhereNobodyCounts() throws IOException {
         assertThat(read("Tcp: OutSegs\nTcp: many\n")).doesNotContain("catamaran_tcp");
         assertThat(read("")).doesNotContain("catamaran_tcp");
-        assertThat(Text.of(new NetworkMeter(folder.resolve("none"))))
-                .doesNotContain("catamaran_tcp");
+        assertThat(scrape(folder.resolve("none"))).doesNotContain("catamaran_tcp");
     }
 }

@@ -12,6 +12,7 @@ import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ class StackMeterTest {
     private static final WriteOrigin MIRROR = new WriteOrigin(WriteOrigin.Kind.MIRROR, 1);
 
     private final AtomicLong nowNanos = new AtomicLong();
-    private final StackMeter meter = new StackMeter(nowNanos::get);
+    private final PrometheusMeterRegistry registry = Registries.empty();
+    private final StackMeter meter = new StackMeter(registry, nowNanos::get);
     private final MemoryStack jraft = new MemoryStack(Stack.JRAFT);
     private final RegistryStack counted = meter.over(jraft);
 
@@ -80,6 +82,6 @@ class StackMeterTest {
     }
 
     private String text() {
-        return Text.of(meter);
+        return registry.scrape();
     }
 }

@@ -2,7 +2,7 @@ package dev.catamaran.server.web.admin;
 
 import static java.util.Objects.requireNonNull;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import dev.catamaran.server.meter.PrometheusExporter;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -12,19 +12,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class MetricsController {
 
-    /** The text form that every version of Prometheus reads. */
-    private static final String TEXT = "text/plain;version=0.0.4;charset=UTF-8";
+    private final PrometheusExporter exporter;
 
-    private final PrometheusMeterRegistry registry;
-
-    MetricsController(PrometheusMeterRegistry registry) {
-        this.registry = requireNonNull(registry, "registry is null");
+    MetricsController(PrometheusExporter exporter) {
+        this.exporter = requireNonNull(exporter, "exporter is null");
     }
 
     @GetMapping({"/actuator/prometheus", "/nacos/actuator/prometheus"})
     ResponseEntity<String> prometheus() {
         return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(TEXT))
-                .body(registry.scrape(TEXT));
+                .contentType(MediaType.parseMediaType(PrometheusExporter.CONTENT_TYPE))
+                .body(exporter.scrape());
     }
 }
