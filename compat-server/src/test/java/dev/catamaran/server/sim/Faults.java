@@ -35,8 +35,10 @@ final class Faults {
     private void disturb() {
         String name = world.pick(Cluster.MEMBERS);
         int what = world.pick(100);
-        if (what < 20) {
+        if (what < 16) {
             restart(name);
+        } else if (what < 20) {
+            stallLog();
         } else if (what < 40) {
             disturbNetwork(name, what);
         } else if (what < 58) {
@@ -60,6 +62,13 @@ final class Faults {
         world.note("fault", name + " applies " + raft.name() + " slowly");
         raft.slow(name, true);
         world.after(world.between(500, 6_000), () -> raft.slow(name, false));
+    }
+
+    /** Proposed writes stay in flight long enough for a whole switch to pass them. */
+    private void stallLog() {
+        SimRaft<?> raft = cluster.registry(world.pick(STACKS)).raft();
+        world.note("fault", raft.name() + " commits nothing for a time");
+        raft.stall(world.between(500, 2_500));
     }
 
     private void restart(String name) {

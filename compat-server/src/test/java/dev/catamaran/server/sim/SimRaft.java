@@ -62,6 +62,7 @@ final class SimRaft<E> {
     private @Nullable Office<E> former;
     private long term;
     private boolean spreading;
+    private long stalledUntilNanos;
     private Optional<String> favourite = Optional.empty();
 
     SimRaft(String name, Network network) {
@@ -121,6 +122,11 @@ final class SimRaft<E> {
         if (copy != null) {
             copy.slow = yes;
         }
+    }
+
+    /** Nothing commits for a time, as on slow disks; leaders still lead and serve read indexes. */
+    void stall(long nanos) {
+        stalledUntilNanos = Math.max(stalledUntilNanos, world.nowNanos() + nanos);
     }
 
     /** A member is told nothing, or hears again. */
@@ -188,7 +194,9 @@ final class SimRaft<E> {
     }
 
     private void commit(Office<E> leads) {
-        if (leads != office || !network.hasMajority(leads.leader.process)) {
+        if (leads != office
+                || !network.hasMajority(leads.leader.process)
+                || world.nowNanos() < stalledUntilNanos) {
             return;
         }
         while (!leads.open.isEmpty() && leads.open.peek().copied) {
