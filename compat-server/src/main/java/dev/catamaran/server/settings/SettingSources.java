@@ -96,11 +96,12 @@ public final class SettingSources {
     }
 
     private void addEnvironment(Map<String, String> environment) {
-        for (String variable : new TreeSet<>(environment.keySet())) {
+        for (Map.Entry<String, String> entry : new TreeMap<>(environment).entrySet()) {
+            String variable = entry.getKey();
             if (!variable.startsWith(OUR_VARIABLES) || LAUNCHER_VARIABLES.contains(variable)) {
                 continue;
             }
-            Raw raw = new Raw(environment.get(variable), "environment variable " + variable);
+            Raw raw = new Raw(entry.getValue(), "environment variable " + variable);
             SettingKey.ofVariable(variable)
                     .ifPresentOrElse(
                             key -> values.putIfAbsent(key, raw),
