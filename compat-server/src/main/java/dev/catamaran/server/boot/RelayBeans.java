@@ -4,7 +4,7 @@ import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.auth.UpstreamUsers;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.PeerConnections;
-import dev.catamaran.server.meter.Meter;
+import dev.catamaran.server.meter.GaugeSource;
 import dev.catamaran.server.meter.Metric;
 import dev.catamaran.server.relay.GrpcRelay;
 import dev.catamaran.server.relay.HttpRelay;
@@ -124,20 +124,20 @@ class RelayBeans {
     }
 
     @Bean
-    Meter relayMeter(UpstreamWatch upstreams, HttpRelay http, GrpcRelay grpc) {
-        return scrape -> {
+    GaugeSource relayMeter(UpstreamWatch upstreams, HttpRelay http, GrpcRelay grpc) {
+        return gauges -> {
             upstreams
                     .get()
                     .servers()
                     .forEach(
                             server ->
-                                    scrape.put(
+                                    gauges.put(
                                             Metric.UPSTREAM_UP,
                                             server.isUp(),
                                             "upstream",
                                             server.address()));
-            scrape.put(Metric.RELAYED_CALLS, http.size());
-            scrape.put(Metric.RELAYED_CONNECTIONS, grpc.size());
+            gauges.put(Metric.RELAYED_CALLS, http.size());
+            gauges.put(Metric.RELAYED_CONNECTIONS, grpc.size());
         };
     }
 }
