@@ -184,7 +184,12 @@ class OperatedMemberTest {
 
         for (Metric metric : Metric.values()) {
             String figure = "(?m)^" + metric.id() + "(_count)?[ {].*$";
-            assertThat(text).as(metric.id()).containsPattern(figure);
+            if (metric == Metric.UPSTREAM_UP) {
+                // one series for each upstream, and this member has none
+                assertThat(text).doesNotContainPattern(figure);
+            } else {
+                assertThat(text).as(metric.id()).containsPattern(figure);
+            }
         }
         assertThat(text)
                 .contains("\njvm_memory_used_bytes{")
