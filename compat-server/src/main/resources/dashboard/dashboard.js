@@ -5,6 +5,7 @@
 
 const EVERY_MS = 2000;
 const LIMIT_MS = 10000;
+const TOKEN_KEY = 'catamaran.token';
 const RUNGS = ['LEGACY', 'MIRRORING', 'JRAFT', 'FINALIZED'];
 
 const WORDS = {
@@ -18,7 +19,11 @@ const WORDS = {
     lag: 'waits to be copied', copied: 'copied', failed: 'tried again', held: 'held', quarantined: 'deletions held back',
     pass: 'last full pass', runs: 'runs on', since: 'since', change: 'do', unreached: 'no answer from this member',
     asked: 'asked at', unknown: 'unknown', notSaved: 'cannot save the last move', broken: 'has stopped', primary: 'primary', idle: 'nothing is mirrored',
-    noMoves: 'The cluster has not been moved yet.', fenced: 'fence'
+    noMoves: 'The cluster has not been moved yet.', fenced: 'fence',
+    login: 'Log in as an admin', user: 'User', password: 'Password', token: 'Or the admin token', submit: 'Log in', logout: 'Log out',
+    incomplete: 'Enter a user and a password, or the admin token.', wrongLogin: 'The user or the password is wrong.',
+    notAccepted: 'The login has expired or does not belong to an admin.', notAToken: 'A token has ASCII characters only.',
+    noLoginServer: 'No Nacos server is there to check the password. Use the admin token.'
   },
   zh: {
     ladder: '集群所处阶段', reasons: '下一步在等待什么', foretold: '真实服务器此刻会怎样', members: '成员',
@@ -28,7 +33,11 @@ const WORDS = {
     ready: '就绪', notReady: '未就绪', lag: '等待复制', copied: '已复制', failed: '重试', held: '已暂停',
     quarantined: '被暂扣的删除', pass: '上次全量比对', runs: '运行于', since: '自', change: '处理',
     unreached: '本成员没有应答', asked: '查询时间', unknown: '未知', notSaved: '无法保存最近一次变更', broken: '已停止', primary: '主栈',
-    idle: '当前没有镜像', noMoves: '集群还没有变更过。', fenced: '栅栏'
+    idle: '当前没有镜像', noMoves: '集群还没有变更过。', fenced: '栅栏',
+    login: '以管理员身份登录', user: '用户名', password: '密码', token: '或管理令牌', submit: '登录', logout: '退出登录',
+    incomplete: '请输入用户名和密码，或管理令牌。', wrongLogin: '用户名或密码错误。',
+    notAccepted: '登录已过期，或不是管理员。', notAToken: '令牌只能包含 ASCII 字符。',
+    noLoginServer: '没有可以校验密码的 Nacos 服务器，请使用管理令牌。'
   }
 };
 // ?lang=zh or ?lang=en overrules the browser
@@ -182,8 +191,63 @@ function timeline(moves) {
   byId('timeline').replaceChildren(...(list.length ? list : [element('li', word('noMoves'))]));
 }
 
+class LoginNeeded extends Error {}
+
+function showLogin() {
+  byId('login-problem').textContent = sessionStorage.getItem(TOKEN_KEY) ? word('notAccepted') : '';
+  sessionStorage.removeItem(TOKEN_KEY);
+  ['where', 'age'].forEach((id) => byId(id).replaceChildren());
+  byId('cluster').hidden = true;
+  byId('logout').hidden = true;
+  byId('login').hidden = false;
+  byId('user').focus();
+}
+
+async function enteredToken() {
+  const token = byId('token').value.trim();
+  if (/[^ -~]/.test(token)) throw new Error(word('notAToken'));
+  if (token) return token;
+  const username = byId('user').value.trim();
+  const password = byId('password').value;
+  if (!username || !password) throw new Error(word('incomplete'));
+  const answer = await fetch('/nacos/v1/auth/users/login', {
+    method: 'POST', body: new URLSearchParams({ username, password }), signal: AbortSignal.timeout(LIMIT_MS)
+  }).catch(() => { throw new Error(word('unreached')); });
+  if (answer.status === 501 || answer.status === 503) throw new Error(word('noLoginServer'));
+  // some Nacos versions answer an unknown user with 500
+  const { accessToken } = answer.ok ? await answer.json() : {};
+  if (!accessToken) throw new Error(word('wrongLogin'));
+  return accessToken;
+}
+
+async function logIn(event) {
+  // the content policy forbids submitting a form, so the script makes the call
+  event.preventDefault();
+  const form = byId('login');
+  const button = form.querySelector('button');
+  button.disabled = true;
+  try {
+    sessionStorage.setItem(TOKEN_KEY, await enteredToken());
+    form.reset();
+    form.hidden = true;
+    look();
+  } catch (failure) {
+    byId('login-problem').textContent = failure.message;
+  }
+  button.disabled = false;
+}
+
+function logOut() {
+  sessionStorage.removeItem(TOKEN_KEY);
+  location.reload();
+}
+
 async function ask(path) {
-  const answer = await fetch('/catamaran/v1/' + path, { signal: AbortSignal.timeout(LIMIT_MS), cache: 'no-store' });
+  const token = sessionStorage.getItem(TOKEN_KEY);
+  const answer = await fetch('/catamaran/v1/' + path, {
+    headers: token ? { Authorization: 'Bearer ' + token } : {}, signal: AbortSignal.timeout(LIMIT_MS), cache: 'no-store'
+  });
+  if (answer.status === 403) throw new LoginNeeded();
   return answer.json();
 }
 
@@ -191,6 +255,8 @@ async function look() {
   try {
     const [status, why, preflight, history] = await Promise.all(
       ['status', 'explain', 'preflight', 'history'].map(ask));
+    byId('cluster').hidden = false;
+    byId('logout').hidden = !sessionStorage.getItem(TOKEN_KEY);
     ladder(status);
     where(status);
     explained(why);
@@ -201,6 +267,11 @@ async function look() {
     timeline(history.moves);
     byId('age').replaceChildren(element('span', word('asked') + ' ' + new Date().toLocaleTimeString()));
   } catch (failure) {
+    if (failure instanceof LoginNeeded) {
+      // polling starts again after the login
+      showLogin();
+      return;
+    }
     byId('age').replaceChildren(element('span', word('unreached') + ' (' + failure.message + ')', 'bad'));
   }
   setTimeout(look, EVERY_MS);
@@ -208,4 +279,6 @@ async function look() {
 
 document.documentElement.lang = LANGUAGE;
 document.querySelectorAll('[data-label]').forEach((title) => { title.textContent = word(title.dataset.label); });
+byId('login').addEventListener('submit', logIn);
+byId('logout').addEventListener('click', logOut);
 look();
