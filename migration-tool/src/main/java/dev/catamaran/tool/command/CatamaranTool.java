@@ -26,6 +26,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             AuditCommand.class,
             DoctorCommand.class,
             PlanCommand.class,
+            CompanionCommand.class,
             InspectCommand.class,
             RebuildCommand.class,
             BackupCommand.class,

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * A real database server, started from the packages of the system as a child process on a free port
  * of the loopback, with its data in a folder of the test.
  */
-final class DatabaseServer implements AutoCloseable {
+public final class DatabaseServer implements AutoCloseable {
 
-    static final String USER = "ops";
-    static final String PASSWORD = "correct horse";
+    public static final String USER = "ops";
+    public static final String PASSWORD = "correct horse";
 
     /** Both start in 3 s here; a loaded machine takes longer. */
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
@@ -83,7 +83,7 @@ final class DatabaseServer implements AutoCloseable {
     }
 
     /** Empty, and said aloud, where MariaDB is not installed. */
-    static Optional<DatabaseServer> mariadb(Path folder) throws Exception {
+    public static Optional<DatabaseServer> mariadb(Path folder) throws Exception {
         Path daemon = Path.of("/usr/sbin/mariadbd");
         if (!Files.isExecutable(daemon)) {
             return missing("mariadb-server");
@@ -210,7 +210,7 @@ final class DatabaseServer implements AutoCloseable {
         }
     }
 
-    String url() {
+    public String url() {
         return jdbcUrl;
     }
 

@@ -1,0 +1,199 @@
+package dev.catamaran.tool.companion;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.rebuild.Member;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A prepared companion, or the reasons why its database does not fit. This is the verb's JSON.
+ *
+ * @param ready whether its home was written; if not, {@code problems} says why
+ * @param upstream the value for {@code catamaran.config.upstream}
+ * @param command the arguments that start it; empty unless it is ready
+ * @param ddl the statements that repair those of the problems that an addition can repair
+ */
+public record Companion(
+        boolean ready,
+        String version,
+        String home,
+        String address,
+        String upstream,
+        List<String> command,
+        List<String> ddl,
+        List<String> problems,
+        List<String> notes) {
+
+    /**
+     * What the operator asked for.
+     *
+     * @param companions all companions of the cluster; empty for this one alone
+     * @param startsNow whether its ports must be free
+     */
+    public record Request(
+            Path distribution,
+            Path memberHome,
+            Optional<Path> home,
+            Optional<Member> address,
+            List<Member> companions,
+            String java,
+            boolean startsNow) {}
+
+    /**
+     * Checks everything and then writes the companion's home, unless the schema does not fit.
+     *
+     * @throws CompanionRefusal before anything is written
+     */
+    public static Companion prepare(Request request, Map<String, String> environment)
+            throws IOException, CompanionRefusal {
+        try {
+            return prepare(
+                    request,
+                    Distribution.read(request.distribution()),
+                    MemberHome.read(request.memberHome(), environment),
+                    environment);
+        } catch (NacosProperties.UnresolvedException e) {
+            throw new CompanionRefusal(
+                    "in %s, %s.".formatted(request.memberHome(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Companion prepare(
+            Request request, Distribution nacos, MemberHome member, Map<String, String> environment)
+            throws IOException, CompanionRefusal {
+        Map<String, String> settings =
+                CompanionSettings.of(
+                        nacos.settings(),
+                        member.settings(),
+                        member.hasDerbyData(),
+                        member.folder().toString());
+        Set<Member> members = new TreeSet<>(member.members());
+        member.address().ifPresent(members::add);
+        Member address = address(request, member, members);
+        Set<Member> companions = new TreeSet<>(request.companions());
+        companions.add(address);
+        CompanionAddresses.check(companions, members);
+        CompanionHome home =
+                CompanionHome.at(
+                        request.home().orElse(Path.of(member.folder() + "-companion")),
+                        List.of(nacos.folder(), member.folder()));
+        if (request.startsNow()) {
+            requireFreePorts(address);
+        }
+        NacosDatabase database = new NacosDatabase(settings.getOrDefault("db.url.0", ""));
+        List<SchemaCheck.Gap> gaps =
+                SchemaCheck.of(
+                        database.schema(
+                                settings.getOrDefault("db.user.0", ""),
+                                settings.getOrDefault("db.password.0", "")),
+                        nacos.version());
+
+        List<String> command = List.of();
+        if (gaps.isEmpty()) {
+            settings.put("server.port", Integer.toString(address.port()));
+            settings.put("nacos.inetutils.ip-address", address.host());
+            // the distribution's value is the working directory
+            settings.put("server.tomcat.basedir", home.folder().toString());
+            home.write(settings, companions);
+            String memory = environment.getOrDefault("CUSTOM_NACOS_MEMORY", "").strip();
+            command =
+                    nacos.command(
+                            request.java(),
+                            List.of((memory.isEmpty() ? "-Xms512m -Xmx1g" : memory).split("\\s+")),
+                            home.folder(),
+                            address.host(),
+                            address.port());
+        }
+        String context = settings.getOrDefault(CompanionSettings.CONTEXT_PATH, "");
+        return new Companion(
+                gaps.isEmpty(),
+                nacos.version().toString(),
+                home.folder().toString(),
+                address.toString(),
+                companions.stream().map(one -> "http://" + one + context).collect(joining(",")),
+                command,
+                gaps.stream().flatMap(gap -> gap.ddl().stream()).toList(),
+                gaps.stream().map(gap -> database.place() + ": " + gap.problem()).toList(),
+                notes(member, nacos));
+    }
+
+    private static Member address(Request request, MemberHome member, Set<Member> members)
+            throws CompanionRefusal {
+        List<Member> listed = request.companions();
+        if (request.address().isPresent()) {
+            Member address = request.address().get();
+            if (!listed.isEmpty() && !listed.contains(address)) {
+                throw new CompanionRefusal(
+                        ("--companions does not list %s. Give every companion the same list,"
+                                        + " with all of them in it.")
+                                .formatted(address));
+            }
+            return address;
+        }
+        if (!listed.isEmpty()) {
+            List<Member> local =
+                    listed.stream().filter(one -> MemberHome.isLocal(one.host())).toList();
+            if (local.size() != 1) {
+                throw new CompanionRefusal(
+                        ("%d of --companions are on this machine. Name this one with --address"
+                                        + " IP:PORT.")
+                                .formatted(local.size()));
+            }
+            return local.get(0);
+        }
+        Member own =
+                member.address()
+                        .orElseThrow(
+                                () ->
+                                        new CompanionRefusal(
+                                                ("%s does not tell the member's own address. Name"
+                                                     + " the companion's with --address IP:PORT.")
+                                                        .formatted(member.folder())));
+        return CompanionAddresses.beside(own, members);
+    }
+
+    /** Nacos listens on all interfaces, so a port in use at any address stops it. */
+    private static void requireFreePorts(Member address) throws IOException, CompanionRefusal {
+        for (int port : CompanionAddresses.ports(address)) {
+            try {
+                new ServerSocket(port).close();
+            } catch (BindException taken) {
+                throw new CompanionRefusal(
+                        ("port %d, which a companion at %s needs, is in use. Stop the companion if"
+                             + " it runs already, or choose another port with --address.")
+                                .formatted(port, address));
+            }
+        }
+    }
+
+    private static List<String> notes(MemberHome member, Distribution nacos) throws IOException {
+        List<String> notes = new ArrayList<>();
+        Path plugins = member.folder().resolve("plugins");
+        if (Files.isDirectory(plugins)) {
+            try (Stream<Path> files = Files.walk(plugins)) {
+                if (files.anyMatch(file -> file.toString().endsWith(".jar"))) {
+                    notes.add(
+                            ("The plugins in %s are not loaded. Put the builds for Nacos %s of"
+                                            + " those that configuration needs into %s.")
+                                    .formatted(
+                                            plugins,
+                                            nacos.version(),
+                                            nacos.folder().resolve("plugins")));
+                }
+            }
+        }
+        return notes;
+    }
+}

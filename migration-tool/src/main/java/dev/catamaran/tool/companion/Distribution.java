@@ -1,0 +1,98 @@
+package dev.catamaran.tool.companion;
+
+import dev.catamaran.judgement.MemberVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.zip.ZipException;
+
+/**
+ * An unpacked Nacos distribution. It is only read.
+ *
+ * @param settings the entries of its own {@code conf/application.properties}
+ */
+record Distribution(Path folder, MemberVersion version, Map<String, String> settings) {
+
+    private static final String JAR = "target/nacos-server.jar";
+
+    static Distribution read(Path folder) throws IOException, CompanionRefusal {
+        Path settings = folder.resolve("conf/application.properties");
+        if (!Files.isRegularFile(folder.resolve(JAR)) || !Files.isRegularFile(settings)) {
+            throw new CompanionRefusal(
+                    ("%s is not a Nacos distribution: it lacks %s or conf/application.properties."
+                         + " Unpack nacos-server-VERSION.tar.gz and name the folder nacos in it.")
+                            .formatted(folder, JAR));
+        }
+        MemberVersion version =
+                version(folder.resolve(JAR))
+                        .orElseThrow(
+                                () ->
+                                        new CompanionRefusal(
+                                                ("%s is not a Nacos server: its manifest names no"
+                                                     + " Nacos version. Unpack the distribution"
+                                                     + " again.")
+                                                        .formatted(folder.resolve(JAR))));
+        if (isBefore(version, "2.3.0")) {
+            throw new CompanionRefusal(
+                    ("%s is Nacos %s, which starts naming and its raft even in config"
+                                    + " mode. Use a distribution from 2.3 to 2.5.")
+                            .formatted(folder, version));
+        }
+        if (!isBefore(version, "3.0.0")) {
+            throw new CompanionRefusal(
+                    ("%s is Nacos %s, which rewrites the default namespace in the database"
+                                    + " when it starts. Use a distribution from 2.3 to 2.5.")
+                            .formatted(folder, version));
+        }
+        return new Distribution(folder.toRealPath(), version, MemberHome.entries(settings));
+    }
+
+    static boolean isBefore(MemberVersion version, String other) {
+        return version.compareTo(MemberVersion.parse(other).orElseThrow()) < 0;
+    }
+
+    private static Optional<MemberVersion> version(Path file) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile())) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(manifest -> manifest.getMainAttributes())
+                    .filter(
+                            main ->
+                                    String.valueOf(main.getValue("Start-Class"))
+                                            .startsWith("com.alibaba.nacos."))
+                    .map(main -> main.getValue(Attributes.Name.IMPLEMENTATION_VERSION))
+                    .flatMap(MemberVersion::parse);
+        } catch (ZipException notAJar) {
+            return Optional.empty();
+        }
+    }
+
+    /** The arguments that start this distribution in config mode on another home. No secrets. */
+    List<String> command(String java, List<String> memory, Path home, String ip, int port) {
+        List<String> command = new ArrayList<>(List.of(java));
+        command.addAll(memory);
+        command.addAll(
+                List.of(
+                        "-Dnacos.standalone=false",
+                        "-Dnacos.functionMode=config",
+                        "-Dnacos.home=" + home,
+                        // as JVM properties these two beat variables that are meant for the member
+                        "-Dnacos.server.ip=" + ip,
+                        "-Dserver.port=" + port,
+                        "-Dloader.path=" + folder.resolve("plugins"),
+                        "-jar",
+                        folder.resolve(JAR).toString(),
+                        "--spring.config.additional-location=file:" + home.resolve("conf") + "/",
+                        "--server.max-http-header-size=524288"));
+        Path logging = folder.resolve("conf/nacos-logback.xml");
+        if (Files.isRegularFile(logging)) {
+            command.add("--logging.config=" + logging);
+        }
+        return command;
+    }
+}

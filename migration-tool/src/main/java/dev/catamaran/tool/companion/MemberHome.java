@@ -1,0 +1,99 @@
+package dev.catamaran.tool.companion;
+
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.rebuild.ClusterConf;
+import dev.catamaran.tool.rebuild.Member;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The home of a Nacos server or Catamaran member, from which a companion takes its settings.
+ *
+ * @param members the addresses that its files list; not those of an address server
+ */
+record MemberHome(Path folder, NacosProperties settings, Set<Member> members) {
+
+    static MemberHome read(Path folder, Map<String, String> environment)
+            throws IOException, CompanionRefusal {
+        Map<String, String> files = new HashMap<>();
+        for (String name : NacosProperties.FILES) {
+            files.putAll(entries(folder.resolve(name)));
+        }
+        if (files.isEmpty()) {
+            throw new CompanionRefusal(
+                    ("%s has no settings in conf/application.properties. Name the home of"
+                                    + " a member, the folder that holds conf and data.")
+                            .formatted(folder));
+        }
+        NacosProperties settings = new NacosProperties(files, Map.of(), environment);
+        Set<Member> members = new TreeSet<>();
+        Path list = folder.resolve("conf/cluster.conf");
+        if (Files.isRegularFile(list)) {
+            members.addAll(ClusterConf.members(SavedText.decode(Files.readAllBytes(list))));
+        }
+        for (String key : List.of("nacos.member.list", "catamaran.members", "catamaran.address")) {
+            settings.get(key).map(ClusterConf::members).ifPresent(members::addAll);
+        }
+        return new MemberHome(folder.toRealPath(), settings, members);
+    }
+
+    /** The entries of a properties file; none if it does not exist. */
+    static Map<String, String> entries(Path file) throws IOException, CompanionRefusal {
+        try {
+            return Files.exists(file) ? NacosProperties.parse(Files.readAllBytes(file)) : Map.of();
+        } catch (IllegalArgumentException malformed) {
+            throw new CompanionRefusal(
+                    "%s has a malformed Unicode escape. Write each backslash twice."
+                            .formatted(file));
+        }
+    }
+
+    /** The member's own address, if the home or this machine's interfaces tell it. */
+    Optional<Member> address() {
+        String port = settings.get("server.port").orElse(Integer.toString(Member.DEFAULT_PORT));
+        return settings.get("catamaran.address")
+                .or(
+                        () ->
+                                settings.get("nacos.server.ip", "nacos.inetutils.ip-address")
+                                        .map(ip -> ip + ":" + port))
+                .or(() -> members.isEmpty() ? Optional.of("127.0.0.1:" + port) : Optional.empty())
+                .flatMap(Member::parse)
+                .or(() -> onlyLocal(port));
+    }
+
+    private Optional<Member> onlyLocal(String port) {
+        List<Member> local =
+                members.stream()
+                        .filter(
+                                member ->
+                                        Integer.toString(member.port()).equals(port)
+                                                && isLocal(member.host()))
+                        .toList();
+        return local.size() == 1 ? Optional.of(local.get(0)) : Optional.empty();
+    }
+
+    /** Whether the host is this machine. */
+    static boolean isLocal(String host) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    boolean hasDerbyData() {
+        return Files.isDirectory(folder.resolve("data/derby-data"));
+    }
+}
