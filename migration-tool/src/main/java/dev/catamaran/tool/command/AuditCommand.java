@@ -7,6 +7,7 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -58,6 +60,8 @@ final class AuditCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Keep all entries in this file, if they are whole.")
     private @Nullable Path out;
+
+    @Mixin private ClusterLogin login = new ClusterLogin();
 
     @Option(names = "--json", description = "Print the entries as they are, one JSON each.")
     private boolean json;
@@ -116,7 +120,7 @@ final class AuditCommand implements Callable<Integer> {
             try {
                 AuditLines one =
                         source.startsWith("http://") || source.startsWith("https://")
-                                ? AuditReader.live(MemberUrl.of(source, spec))
+                                ? live(source)
                                 : AuditReader.file(Path.of(source));
                 all = all.with(one);
             } catch (IOException e) {
@@ -126,6 +130,11 @@ final class AuditCommand implements Callable<Integer> {
             }
         }
         return Optional.of(all);
+    }
+
+    private AuditLines live(String source) throws IOException {
+        URI member = MemberUrl.of(source, spec);
+        return AuditReader.live(member, login.access(List.of(source), List.of(member), spec));
     }
 
     private static boolean isAudit(Path file) throws IOException {

@@ -2,6 +2,7 @@ package dev.catamaran.tool.command;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.Explain;
+import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -58,6 +60,8 @@ final class DoctorCommand implements Callable<Integer> {
             description = "Version that the cluster shall go to: names what that hop would lose.")
     private @Nullable String to;
 
+    @Mixin private ClusterLogin login = new ClusterLogin();
+
     @Option(names = "--json", description = "Print the findings as JSON.")
     private boolean json;
 
@@ -65,7 +69,12 @@ final class DoctorCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         List<URI> addresses = members.stream().map(one -> MemberUrl.of(one, spec)).toList();
         Optional<MemberVersion> planned = Optional.ofNullable(to).map(this::version);
-        Explain.Answer answer = Explain.examine(addresses, planned);
+        Explain.Answer answer;
+        try {
+            answer = Explain.examine(addresses, planned, login.access(members, addresses, spec));
+        } catch (RefusedException refused) {
+            return Refusals.print(refused.getMessage() + ".", spec);
+        }
         PrintWriter out = spec.commandLine().getOut();
         out.println(json ? answer.json() : answer.text().stripTrailing());
         out.flush();

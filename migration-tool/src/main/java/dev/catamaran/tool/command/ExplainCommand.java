@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.explain.Explain;
+import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -55,6 +57,8 @@ final class ExplainCommand implements Callable<Integer> {
             })
     private List<String> sources = new ArrayList<>();
 
+    @Mixin private ClusterLogin login = new ClusterLogin();
+
     @Option(names = "--json", description = "Print the answer as JSON.")
     private boolean json;
 
@@ -72,8 +76,15 @@ final class ExplainCommand implements Callable<Integer> {
         if (!live.isEmpty() && !logs.isEmpty()) {
             throw wrong("name either logs or live addresses, not both");
         }
-        Optional<Explain.Answer> answer =
-                live.isEmpty() ? Explain.logs(logs) : Optional.of(Explain.live(live));
+        Optional<Explain.Answer> answer;
+        try {
+            answer =
+                    live.isEmpty()
+                            ? Explain.logs(logs)
+                            : Optional.of(Explain.live(live, login.access(sources, live, spec)));
+        } catch (RefusedException refused) {
+            return Refusals.print(refused.getMessage() + ".", spec);
+        }
         if (answer.isEmpty()) {
             PrintWriter err = spec.commandLine().getErr();
             err.println(

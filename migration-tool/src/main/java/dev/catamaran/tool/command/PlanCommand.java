@@ -2,6 +2,8 @@ package dev.catamaran.tool.command;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.LiveVersion;
+import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.path.PathJson;
 import dev.catamaran.tool.path.PathPlanner;
 import dev.catamaran.tool.path.PathText;
@@ -11,11 +13,13 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -83,6 +87,8 @@ final class PlanCommand implements Callable<Integer> {
             description = "How many persistent instances and services, for the estimate.")
     private @Nullable Long records;
 
+    @Mixin private ClusterLogin login = new ClusterLogin();
+
     @Option(names = "--json", description = "Print the plan as JSON.")
     private boolean json;
 
@@ -90,7 +96,11 @@ final class PlanCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Situation situation;
         if (from.startsWith("http")) {
-            situation = ofLive();
+            try {
+                situation = ofLive();
+            } catch (RefusedException refused) {
+                return Refusals.print(refused.getMessage() + ".", spec);
+            }
         } else if (MemberVersion.parse(from).isEmpty() && Files.exists(Path.of(from))) {
             situation = ofHome(Path.of(from));
         } else {
@@ -107,11 +117,19 @@ final class PlanCommand implements Callable<Integer> {
     }
 
     private Situation ofLive() throws IOException {
-        LiveVersion live;
+        URI base;
         try {
-            live = LiveVersion.ask(URI.create(from));
+            URI written = URI.create(from);
+            base = URI.create(written.getScheme() + "://" + written.getAuthority());
         } catch (IllegalArgumentException e) {
             throw wrong("--from " + from + " is no address: write http://ip:port");
+        }
+        ClusterAccess access = login.access(List.of(from), List.of(base), spec);
+        LiveVersion live = LiveVersion.ask(base, access);
+        if (live.listRefused() && (nodes == null || storage == null)) {
+            throw new RefusedException(
+                    access.refusedBy(base).getMessage()
+                            + "; or give --nodes and --storage, which it did not tell");
         }
         String text =
                 live.version()

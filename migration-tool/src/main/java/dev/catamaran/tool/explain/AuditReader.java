@@ -1,5 +1,6 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.tool.live.ClusterAccess;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,8 +31,8 @@ public final class AuditReader {
      *
      * @throws IOException if it does not answer, or has no audit
      */
-    public static AuditLines live(URI member) throws IOException {
-        try (HttpAsk ask = new HttpAsk()) {
+    public static AuditLines live(URI member, ClusterAccess access) throws IOException {
+        try (HttpAsk ask = new HttpAsk(access)) {
             return live(member, ask);
         }
     }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.vitals.Vitals;
 import dev.catamaran.tool.vitals.VitalsReader;
 import java.io.IOException;
@@ -8,9 +9,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The door of this package: from logs or a live cluster to an answer. */
 public final class Explain {
@@ -75,12 +78,19 @@ public final class Explain {
     /**
      * Explains from a running cluster; the members of its list are asked too.
      *
-     * @throws IOException if the client cannot be closed
+     * @throws IOException if a member refuses the caller
      */
-    public static Answer live(List<URI> addresses) throws IOException {
-        try (HttpAsk http = new HttpAsk()) {
+    public static Answer live(List<URI> addresses, ClusterAccess access) throws IOException {
+        List<LiveNode> live = read(addresses, access);
+        return answer(Explained.ofLive(live).with(NameRules.findings(live, NameRules::lookUp)));
+    }
+
+    private static List<LiveNode> read(List<URI> addresses, ClusterAccess access)
+            throws IOException {
+        try (HttpAsk http = new HttpAsk(access)) {
             List<LiveNode> live = new LiveReader(http).read(addresses);
-            return answer(Explained.ofLive(live).with(NameRules.findings(live, NameRules::lookUp)));
+            http.requireAdmittedByMembers();
+            return live;
         }
     }
 
@@ -89,18 +99,17 @@ public final class Explain {
      * looked at from outside.
      *
      * @param to version that the cluster shall go to; empty when nothing is planned
-     * @throws IOException if a client cannot be closed
+     * @throws IOException if a member refuses the caller
      */
-    public static Answer examine(List<URI> addresses, Optional<MemberVersion> to)
+    public static Answer examine(
+            List<URI> addresses, Optional<MemberVersion> to, ClusterAccess access)
             throws IOException {
-        List<LiveNode> live;
-        try (HttpAsk http = new HttpAsk()) {
-            live = new LiveReader(http).read(addresses);
-        }
+        List<LiveNode> live = read(addresses, access);
+        Set<String> admitting = new HashSet<>();
         String scheme = addresses.isEmpty() ? "http" : addresses.get(0).getScheme();
         List<Vitals> vitals = new ArrayList<>();
         List<Finding> more = new ArrayList<>(NameRules.findings(live, NameRules::lookUp));
-        try (VitalsReader reader = new VitalsReader()) {
+        try (VitalsReader reader = new VitalsReader(access)) {
             List<URI> real = new ArrayList<>();
             List<URI> ours = new ArrayList<>();
             for (LiveNode node : live) {
@@ -115,6 +124,9 @@ public final class Explain {
                     Optional<MemberVersion> version = node.version().flatMap(MemberVersion::parse);
                     vitals.add(reader.look(base, version));
                     real.add(base);
+                    if (!access.token().isEmpty() && reader.admits(base)) {
+                        admitting.add(node.address());
+                    }
                 }
             }
             reader.differing(real, BETWEEN_COUNTS).map(VitalRules::counts).ifPresent(more::add);
@@ -124,6 +136,10 @@ public final class Explain {
             more.addAll(InventoryRules.findings(live, reader.clients(real)));
         }
         more.addAll(VitalRules.findings(vitals));
+        more.removeIf(
+                found ->
+                        found.id().equals(VitalRules.BEHIND_A_LOGIN)
+                                && admitting.contains(found.node()));
         StalePeers.finding(live, vitals).ifPresent(more::add);
         to.ifPresent(version -> more.addAll(HopRules.findings(live, version)));
         return answer(Explained.ofLive(live).with(more));

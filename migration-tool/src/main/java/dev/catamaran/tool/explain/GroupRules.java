@@ -116,6 +116,7 @@ final class GroupRules {
                 "servers that want a login may want one for this, too",
                 List.of("/nacos/v1/core/cluster/nodes"),
                 List.of(
+                        "log in as an admin with --from-user",
                         "name every member, and compare their conf/cluster.conf by hand",
                         "its logs tell of its groups: catamaran explain LOGS"));
     }

@@ -27,6 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Asks the servers of a running cluster, ours and real ones up to 2.5, without changing any. */
 final class LiveReader {
 
+    static final String MEMBER_LIST = "/nacos/v1/core/cluster/nodes?withInstances=false";
+
     private static final int MAX_NODES = 64;
     private static final int MAX_NAMES = 1_000;
 
@@ -241,7 +243,7 @@ final class LiveReader {
 
     private LiveNode real(URI base) throws IOException {
         String address = base.getAuthority();
-        Optional<Answer> nodes = get(base, "/nacos/v1/core/cluster/nodes?withInstances=false");
+        Optional<Answer> nodes = get(base, MEMBER_LIST);
         List<Member> members = new ArrayList<>();
         Map<String, Group> groups = new LinkedHashMap<>();
         Optional<String> version = Optional.empty();

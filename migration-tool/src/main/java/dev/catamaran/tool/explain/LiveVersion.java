@@ -1,5 +1,6 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.tool.live.ClusterAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -12,24 +13,32 @@ import java.util.Optional;
  * @param members how many are in its list, 0 if it shows none
  * @param embedded whether its configuration lives in the servers, by its group nacos_config
  * @param trouble why it could not be asked
+ * @param listRefused whether it wants a login for its list, which also tells the storage
  */
 public record LiveVersion(
-        Optional<String> version, int members, boolean embedded, Optional<String> trouble) {
+        Optional<String> version,
+        int members,
+        boolean embedded,
+        Optional<String> trouble,
+        boolean listRefused) {
 
     /**
      * Asks a server, without changing it.
      *
-     * @throws IOException if the client cannot be closed
+     * @throws IOException if it is a member that refuses the caller
      */
-    public static LiveVersion ask(URI address) throws IOException {
-        try (HttpAsk http = new HttpAsk()) {
-            URI base = URI.create(address.getScheme() + "://" + address.getAuthority());
+    public static LiveVersion ask(URI base, ClusterAccess access) throws IOException {
+        try (HttpAsk http = new HttpAsk(access)) {
             LiveNode node = new LiveReader(http).read(List.of(base)).get(0);
+            if (node.trouble().isPresent()) {
+                http.requireAdmittedByMembers();
+            }
             return new LiveVersion(
                     node.version(),
                     node.members().size(),
                     node.groups().containsKey("nacos_config"),
-                    node.trouble());
+                    node.trouble(),
+                    http.wasRefused(base, LiveReader.MEMBER_LIST));
         }
     }
 }

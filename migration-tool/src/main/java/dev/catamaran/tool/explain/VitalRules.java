@@ -18,6 +18,8 @@ import java.util.SortedMap;
 /** What the look at each server from outside tells. Pure. */
 final class VitalRules {
 
+    static final String BEHIND_A_LOGIN = "behind-a-login";
+
     private static final String NOW = "now";
 
     /** Clocks are read to the second, through a network; less than this does no harm either. */
@@ -233,15 +235,18 @@ final class VitalRules {
     /** Silence about what nobody looked at would pass for a clean bill. */
     private static Finding unread(Vitals one) {
         return new Finding(
-                "behind-a-login",
+                BEHIND_A_LOGIN,
                 Severity.NOTE,
                 0,
                 one.address(),
                 NOW,
                 "its services and clients were not looked at: it wants a login",
-                "mixed services, differing counts and clients are seen without one only",
+                "mixed services, differing counts and clients are shown only to a user who may read"
+                        + " them",
                 List.of(),
-                List.of("compare the records with a login: catamaran verify --help"));
+                List.of(
+                        "log in with --from-user",
+                        "compare the records with a login: catamaran verify --help"));
     }
 
     private static Optional<Finding> door(Vitals one) {

@@ -103,6 +103,15 @@ public final class LiveServer implements AutoCloseable {
         return address;
     }
 
+    /** A token that is good for now; empty without a user. */
+    String token() throws IOException {
+        return login.token();
+    }
+
+    boolean wasReached() {
+        return reached;
+    }
+
     /** Busy, electing, or fenced: a moment later the answer may be another. */
     private static boolean mayPass(ServerReply reply) {
         return reply.status() == 429
@@ -172,10 +181,13 @@ public final class LiveServer implements AutoCloseable {
             if (!asForm) {
                 uri.addParameters(params);
             }
-            if (!token.isEmpty()) {
+            if (!token.isEmpty() && !call.isOutsideContext()) {
                 uri.addParameter(new BasicNameValuePair("accessToken", token));
             }
             HttpUriRequestBase request = new HttpUriRequestBase(call.method(), uri.build());
+            if (!token.isEmpty() && call.isOutsideContext()) {
+                request.setHeader("Authorization", "Bearer " + token);
+            }
             if (asForm) {
                 request.setEntity(new UrlEncodedFormEntity(params, StandardCharsets.UTF_8));
             }

@@ -73,8 +73,14 @@ final class Login {
                                 || reply.text().strip().equals("caused: " + user + ";")));
     }
 
+    /** After a refusal only 503 counts: 3.x answers the older paths with 500. */
+    private static boolean isOutage(int status, boolean refused) {
+        return refused ? status == 503 : (status >= 500 && status != 501);
+    }
+
     private void logIn() throws IOException {
         ServerReply last = null;
+        boolean refused = false;
         for (String path : PATHS) {
             ServerReply reply =
                     sender.send(
@@ -93,16 +99,22 @@ final class Login {
                         System.nanoTime() + (long) (TimeUnit.SECONDS.toNanos(ttl) * LIFE_USED);
                 return;
             }
-            if (isRefusal(reply)) {
-                throw new RefusedException(
-                        "the login of user "
-                                + credentials.user()
-                                + " was refused. Check the user and the password");
-            }
+            // a member with logins on refuses every path that it does not know, so go on
+            refused |= isRefusal(reply);
             last = reply;
         }
-        if (last != null && last.status() >= 500 && last.status() != 501) {
+        if (last != null && isOutage(last.status(), refused)) {
             throw last.unexpected();
+        }
+        if (refused) {
+            boolean noUpstream = last != null && last.status() == 501;
+            throw new RefusedException(
+                    "the login of user "
+                            + credentials.user()
+                            + " was refused. Check the user and the password"
+                            + (noUpstream
+                                    ? ", and for a member that catamaran.config.upstream is set"
+                                    : ""));
         }
         throw new RefusedException(
                 "the server has no login that is known. Leave the user out if it needs none");

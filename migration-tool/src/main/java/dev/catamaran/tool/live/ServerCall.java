@@ -59,6 +59,10 @@ final class ServerCall {
                 .with("ephemeral", "false");
     }
 
+    boolean isOutsideContext() {
+        return outsideContext;
+    }
+
     String method() {
         return method;
     }

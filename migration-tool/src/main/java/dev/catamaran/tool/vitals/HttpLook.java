@@ -1,5 +1,6 @@
 package dev.catamaran.tool.vitals;
 
+import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.HttpClientFactory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,12 @@ public final class HttpLook implements AutoCloseable {
                     .disableRedirectHandling()
                     .build();
 
+    private final ClusterAccess access;
+
+    public HttpLook(ClusterAccess access) {
+        this.access = access;
+    }
+
     /**
      * An answer.
      *
@@ -45,7 +52,7 @@ public final class HttpLook implements AutoCloseable {
         }
 
         /** Whether a login is wanted. */
-        boolean shut() {
+        public boolean shut() {
             return status == 401 || status == 403;
         }
     }
@@ -56,12 +63,19 @@ public final class HttpLook implements AutoCloseable {
      * @throws IOException if there is no answer, or one that is too large
      */
     public Answer get(URI base, String path) throws IOException {
+        return access.token().isEmpty()
+                ? anonymous(base, path)
+                : get(base, path, "Authorization", "Bearer " + access.token());
+    }
+
+    /** Asks without the token. */
+    Answer anonymous(URI base, String path) throws IOException {
         return get(base, path, "", "");
     }
 
-    /** Asks with one more header, which replaces one of that name. */
+    /** Asks with this header, which replaces one of that name, and without the token. */
     Answer get(URI base, String path, String header, String value) throws IOException {
-        HttpGet get = new HttpGet(URI.create(base + path));
+        HttpGet get = new HttpGet(URI.create(base + access.path(path)));
         if (!header.isEmpty()) {
             get.setHeader(header, value);
         }

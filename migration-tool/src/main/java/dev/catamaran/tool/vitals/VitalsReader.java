@@ -1,6 +1,7 @@
 package dev.catamaran.tool.vitals;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.vitals.HttpLook.Answer;
 import dev.catamaran.tool.vitals.Vitals.Door;
 import dev.catamaran.tool.vitals.Vitals.Port;
@@ -39,8 +40,12 @@ public final class VitalsReader implements AutoCloseable {
     /** Any call that a login protects and that changes nothing. */
     private static final String PROTECTED = "/nacos/v1/ns/service/list?pageNo=1&pageSize=1";
 
-    private final HttpLook http = new HttpLook();
+    private final HttpLook http;
     private final GrpcCall grpc = new GrpcCall();
+
+    public VitalsReader(ClusterAccess access) {
+        this.http = new HttpLook(access);
+    }
 
     private static MemberVersion version(String text) {
         return MemberVersion.parse(text).orElseThrow();
@@ -196,9 +201,18 @@ public final class VitalsReader implements AutoCloseable {
         return ClientInventory.of(http, servers);
     }
 
+    /** Whether the server lets this caller read its services. */
+    public boolean admits(URI base) {
+        try {
+            return http.get(base, PROTECTED).ok();
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
     private Door door(URI base) {
         try {
-            Answer plain = http.get(base, PROTECTED);
+            Answer plain = http.anonymous(base, PROTECTED);
             if (!plain.shut()) {
                 return plain.ok() ? Door.OPEN : Door.UNKNOWN;
             }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.vitals.FakeServer;
 import java.io.IOException;
 import java.net.URI;
@@ -23,7 +24,10 @@ class ExamineTest {
     void findsNothingInAHealthyServerButThatLoginsAreOff() throws Exception {
         try (FakeServer server = server("2.3.2")) {
             assertThat(examined(server)).containsExactly("logins-off");
-            assertThat(Explain.examine(at(server), Optional.empty()).warns()).isFalse();
+            assertThat(
+                            Explain.examine(at(server), Optional.empty(), ClusterAccess.ANONYMOUS)
+                                    .warns())
+                    .isFalse();
         }
     }
 
@@ -48,7 +52,13 @@ class ExamineTest {
                             "{\"data\":{\"address\":\"" + server.address() + "\"}}");
             URI byName = URI.create("http://localhost:" + port(server));
 
-            assertThat(findings(Explain.examine(List.of(byName), Optional.empty())).valueStream())
+            assertThat(
+                            findings(
+                                            Explain.examine(
+                                                    List.of(byName),
+                                                    Optional.empty(),
+                                                    ClusterAccess.ANONYMOUS))
+                                    .valueStream())
                     .filteredOn(one -> one.path("id").asString("").equals("port-blocked"))
                     .extracting(one -> one.path("node").asString(""))
                     .containsExactlyInAnyOrder("localhost:" + port(server), server.address());
@@ -138,7 +148,7 @@ class ExamineTest {
                             + one.address()
                             + "\"},{\"address\":\"127.0.0.1:1\"},{\"address\":\"127.0.0.1:2\"}]}");
 
-            assertThat(Explain.examine(at(one), Optional.empty()).text())
+            assertThat(Explain.examine(at(one), Optional.empty(), ClusterAccess.ANONYMOUS).text())
                     .contains("majority-lost", "only 1 of 3 members answer")
                     .doesNotContain("take it out");
         }
@@ -189,7 +199,12 @@ class ExamineTest {
                     .contains(other.address() + ": 3 instances")
                     .doesNotContain("in public");
             other.with(figures, "{\"status\":\"UP\",\"instanceCount\":100}");
-            assertThat(ids(Explain.examine(at(one, other), Optional.empty())))
+            assertThat(
+                            ids(
+                                    Explain.examine(
+                                            at(one, other),
+                                            Optional.empty(),
+                                            ClusterAccess.ANONYMOUS)))
                     .doesNotContain("counts-differ");
         }
     }
@@ -336,11 +351,11 @@ class ExamineTest {
     }
 
     private static List<String> examined(FakeServer server) throws IOException {
-        return ids(Explain.examine(at(server), Optional.empty()));
+        return ids(Explain.examine(at(server), Optional.empty(), ClusterAccess.ANONYMOUS));
     }
 
     private static List<String> planned(FakeServer server, String to) throws IOException {
-        return ids(Explain.examine(at(server), MemberVersion.parse(to)));
+        return ids(Explain.examine(at(server), MemberVersion.parse(to), ClusterAccess.ANONYMOUS));
     }
 
     private static List<String> ids(Explain.Answer answer) {
@@ -352,7 +367,7 @@ class ExamineTest {
         List<URI> all =
                 java.util.stream.Stream.concat(at(server).stream(), at(others).stream()).toList();
         List<JsonNode> found =
-                findings(Explain.examine(all, Optional.empty()))
+                findings(Explain.examine(all, Optional.empty(), ClusterAccess.ANONYMOUS))
                         .valueStream()
                         .filter(one -> one.path("id").asString("").equals(id))
                         .collect(Collectors.toList());

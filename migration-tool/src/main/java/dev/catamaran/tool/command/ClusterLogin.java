@@ -1,0 +1,67 @@
+package dev.catamaran.tool.command;
+
+import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The login of the verbs that ask every server of a cluster. */
+final class ClusterLogin {
+
+    @Mixin private SourceLogin user = new SourceLogin();
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description =
+                    "File with a token to send instead of logging in: the members'"
+                            + " catamaran.admin.token-file, or an admin's access token.")
+    private @Nullable Path tokenFile;
+
+    /**
+     * Logs in if a user is named.
+     *
+     * @param written the addresses as the operator wrote them, perhaps with a context path
+     * @param servers the same without a path
+     */
+    ClusterAccess access(List<String> written, List<URI> servers, CommandSpec verb)
+            throws IOException {
+        String context = context(written);
+        if (tokenFile != null) {
+            String token = new Passwords("FROM", verb).password(tokenFile, Map.of());
+            if (!token.matches("[ -~]+")) {
+                throw new ParameterException(
+                        verb.commandLine(),
+                        tokenFile + " holds no token: it must be one line of ASCII text");
+            }
+            return new ClusterAccess(context, token);
+        }
+        Credentials credentials = user.credentials(System.getenv());
+        return credentials.isNone()
+                ? new ClusterAccess(context, "")
+                : ClusterAccess.logIn(servers, context, credentials);
+    }
+
+    /** The address of a console page or of the dashboard, copied from a browser, names none. */
+    private static String context(List<String> written) {
+        return written.stream()
+                .map(String::strip)
+                .flatMap(
+                        text ->
+                                ServerAddress.parse(text.contains("://") ? text : "http://" + text)
+                                        .stream())
+                .map(ServerAddress::context)
+                .filter(path -> !path.matches("/(nacos|catamaran)(/.*)?"))
+                .findFirst()
+                .orElse(ClusterAccess.DEFAULT_CONTEXT);
+    }
+}
