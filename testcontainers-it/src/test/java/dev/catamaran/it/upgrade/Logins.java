@@ -79,19 +79,19 @@ final class Logins {
 
     /** Logs in, as soon as the server knows the user. */
     static String awaitToken(NacosApi server, String user) {
-        NacosApi.Reply reply =
-                await(user + " to log in at " + server.address())
-                        .atMost(LIMIT)
-                        .pollInterval(Duration.ofMillis(500))
-                        .ignoreExceptions()
-                        .until(
-                                () ->
-                                        server.send(
-                                                "POST",
-                                                "/v1/auth/users/login",
-                                                clientSettings(user)),
-                                NacosApi.Reply::isOk);
-        return JsonMapper.shared().readTree(reply.text()).path("accessToken").asString();
+        // Nacos answers a login that carries a token with that token
+        try (NacosApi anonymous = new NacosApi(server.address())) {
+            Map<String, String> login = clientSettings(user);
+            NacosApi.Reply reply =
+                    await(user + " to log in at " + server.address())
+                            .atMost(LIMIT)
+                            .pollInterval(Duration.ofMillis(500))
+                            .ignoreExceptions()
+                            .until(
+                                    () -> anonymous.send("POST", "/v1/auth/users/login", login),
+                                    NacosApi.Reply::isOk);
+            return JsonMapper.shared().readTree(reply.text()).path("accessToken").asString();
+        }
     }
 
     /** Waits until the server has read the roles and permissions. */
