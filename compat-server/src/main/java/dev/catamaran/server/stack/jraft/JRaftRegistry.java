@@ -114,47 +114,10 @@ final class JRaftRegistry {
                 .flatMap(entry -> entry.instanceAt(address.ip(), address.port()));
     }
 
-    /**
-     * CHANGE: new metadata, but the kind and the clusters that are there stay; stored as sent when
-     * there is none.
-     */
-    void changeService(ServiceEntry sent) {
-        synchronized (this) {
-            Optional<ServiceEntry> now = table.entry(sent.key());
-            boolean known = explicit.contains(sent.key()) && now.isPresent();
-            ServiceEntry after =
-                    known
-                            ? now.get()
-                                    .withService(
-                                            sent.service()
-                                                    .withEphemeral(now.get().service().ephemeral()))
-                            : withInstancesOf(now, sent);
-            put(after);
-        }
-        tell(sent.key());
-    }
-
     /** Replaces a service's metadata, kind and clusters; its instances stay. */
     void replaceService(ServiceEntry sent) {
         synchronized (this) {
             put(withInstancesOf(table.entry(sent.key()), sent));
-        }
-        tell(sent.key());
-    }
-
-    /** ADD: adds or replaces the clusters sent; stored as sent when there is no metadata. */
-    void addClusters(ServiceEntry sent) {
-        synchronized (this) {
-            Optional<ServiceEntry> now = table.entry(sent.key());
-            boolean known = explicit.contains(sent.key()) && now.isPresent();
-            ServiceEntry after = known ? now.get() : withInstancesOf(now, sent);
-            if (known) {
-                SortedMap<String, dev.catamaran.registry.records.ClusterRecord> clusters =
-                        new TreeMap<>(after.clusters());
-                clusters.putAll(sent.clusters());
-                after = new ServiceEntry(after.service(), clusters, after.instances());
-            }
-            put(after);
         }
         tell(sent.key());
     }

@@ -77,12 +77,12 @@ class CleaningTest {
         assertThat(services.dependsOnState(removal)).isTrue();
         assertThat(services.plan(removal)).as("not there").isEmpty();
 
-        registry.changeService(BARE);
+        registry.replaceService(BARE);
         assertThat(services.plan(removal)).containsExactly(removal);
         registry.putInstance(INSTANCE);
         assertThat(services.plan(removal)).as("with an instance").isEmpty();
         registry.deleteInstance(InstancesState.address(KEY));
-        registry.changeService(ServiceEntry.of(SET));
+        registry.replaceService(ServiceEntry.of(SET));
         assertThat(services.plan(removal)).as("with a setting").isEmpty();
     }
 
