@@ -147,6 +147,13 @@ public final class PushService {
         return lastRefTime;
     }
 
+    /** Notes that a subscriber has polled, and may not use the answer. */
+    void polled(Subscription subscription, ServiceSnapshot snapshot) {
+        if (subscription.polled(snapshot, nowMs())) {
+            changed(snapshot.key());
+        }
+    }
+
     void remove(Subscription subscription) {
         subscription.cancel();
         index.computeIfPresent(

@@ -83,6 +83,19 @@ public final class Subscription {
         return nextRefTime(wallMs);
     }
 
+    /**
+     * Notes a poll whose answer the client may drop, as 1.x clients do after a push.
+     *
+     * @return whether that answer has news, which must then be pushed as well
+     */
+    synchronized boolean polled(ServiceSnapshot snapshot, long nowMs) {
+        answeredAt = nowMs;
+        if (!snapshot.hosts(selection).equals(told)) {
+            told = null;
+        }
+        return told == null;
+    }
+
     /** Clients from 2.1 on call no listener for a list that is older than the previous one. */
     private long nextRefTime(long wallMs) {
         lastRefTime = Math.max(lastRefTime + 1, wallMs);

@@ -64,7 +64,7 @@ public final class UdpPush implements AutoCloseable {
 
     private record Topic(String ip, int port, ServiceKey service, String clusters) {}
 
-    private record Armed(Subscription subscription, long until) {}
+    private record Armed(Subscription subscription, long until, boolean isNew) {}
 
     /**
      * A sender that pushes nothing before {@link #start}.
@@ -127,7 +127,7 @@ public final class UdpPush implements AutoCloseable {
                         new Topic(target, caller.port(), snapshot.key(), clusters),
                         (topic, known) -> {
                             if (known != null) {
-                                return new Armed(known.subscription(), until);
+                                return new Armed(known.subscription(), until, false);
                             }
                             Subscriber subscriber =
                                     new Subscriber(
@@ -135,12 +135,16 @@ public final class UdpPush implements AutoCloseable {
                             Subscription made =
                                     new Subscription(
                                             snapshot.key(), selection, subscriber, channel);
-                            return push.add(made) ? new Armed(made, until) : null;
+                            return push.add(made) ? new Armed(made, until, true) : null;
                         });
         if (renewed == null) {
             return false;
         }
-        push.answered(renewed.subscription(), snapshot);
+        if (renewed.isNew()) {
+            push.answered(renewed.subscription(), snapshot);
+        } else {
+            push.polled(renewed.subscription(), snapshot);
+        }
         // a source other than the named address may be a proxy, which passes no datagram on
         return (claimedIp.isEmpty() || claimedIp.equals(target))
                 && snapshot.hosts(selection).json().length() <= SURELY_FITS;

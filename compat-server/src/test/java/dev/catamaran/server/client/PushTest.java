@@ -1,5 +1,6 @@
 package dev.catamaran.server.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.Stack;
@@ -109,6 +110,25 @@ class PushTest {
             assertThat(message.path("type").asString()).isEqualTo("dom");
             assertThat(Forms.JSON.readTree(message.path("data").asString()).path("hosts"))
                     .hasSize(20);
+        }
+    }
+
+    /** After a push, a 1.x client's next poll only renews the subscription: it drops the answer. */
+    @Test
+    void aPollBetweenAChangeAndItsPushDoesNotReplaceThePush() throws IOException {
+        udp.start(thread);
+        try (DatagramSocket client =
+                new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            client.setSoTimeout(30_000);
+            Subscriber caller = new Subscriber("127.0.0.1", client.getLocalPort(), AGENT, "");
+            udp.subscribe(now(), "", caller, "");
+            naming.register(instance(4711));
+
+            udp.subscribe(now(), "", caller, "");
+
+            DatagramPacket packet = new DatagramPacket(new byte[65_536], 65_536);
+            client.receive(packet);
+            assertThat(new String(packet.getData(), 0, packet.getLength(), UTF_8)).contains("4711");
         }
     }
 
