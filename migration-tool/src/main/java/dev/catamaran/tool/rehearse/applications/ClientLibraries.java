@@ -9,8 +9,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class ClientLibraries {
     private static final Logger GRPC_LOG = Logger.getLogger(NACOS + "shaded");
 
     private final ClassLoader loader2x;
+    private final Set<Generation> started = EnumSet.noneOf(Generation.class);
 
     private ClientLibraries(ClassLoader loader2x) {
         this.loader2x = loader2x;
@@ -84,7 +87,23 @@ final class ClientLibraries {
         }
     }
 
+    /**
+     * The first client of a generation starts alone. It fills the library's static plugin cache,
+     * and a second one would take the half-filled cache for complete.
+     */
     NamingClient connect(Generation generation, List<String> members, String group)
+            throws IOException {
+        synchronized (started) {
+            if (!started.contains(generation)) {
+                NamingClient first = create(generation, members, group);
+                started.add(generation);
+                return first;
+            }
+        }
+        return create(generation, members, group);
+    }
+
+    private NamingClient create(Generation generation, List<String> members, String group)
             throws IOException {
         if (generation == Generation.V1) {
             return new NacosNamingClient(members, group);
