@@ -112,7 +112,7 @@ public final class UpstreamWatch implements Supplier<Routing> {
                     server.base(),
                     known.state,
                     PROBE,
-                    failure == null ? status : failure);
+                    failure == null ? status : failure.toString());
             update();
         }
     }

@@ -55,6 +55,7 @@ class EphemeralFiguresIT {
         Map<String, WriteRate.Result> nacos;
         NacosServer server =
                 NacosServer.of(NACOS)
+                        .withExternalDatabase()
                         .heap(1024)
                         // without health checks Nacos expires nothing
                         .jvmOption("-Dcatamaran.health.checks=true")
