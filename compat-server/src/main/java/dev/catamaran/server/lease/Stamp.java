@@ -13,7 +13,8 @@ public record Stamp(long time, String member) implements Comparable<Stamp> {
     static final Stamp NONE = new Stamp(0, "");
 
     public Stamp {
-        requireNonNull(member, "member is null");
+        // every replicated lease would otherwise keep its own copy of a member's address
+        member = requireNonNull(member, "member is null").intern();
     }
 
     boolean isAfter(Stamp other) {
