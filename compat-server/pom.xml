@@ -98,16 +98,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.jvm.args} -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</argLine>
+          <!-- These tests mostly wait, and no other module is left to use the second core. -->
+          <forkCount>2</forkCount>
         </configuration>
-        <executions>
-          <execution>
-            <id>slow-tests</id>
-            <configuration>
-              <!-- They mostly wait for elections, and no other module is left to use the second core. -->
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- an exploded class path starts faster than a nested jar and lets the launcher name it -->
       <plugin>

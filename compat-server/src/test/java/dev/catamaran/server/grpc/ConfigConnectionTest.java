@@ -36,11 +36,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** gRPC config connections at the client port, with a scripted server behind it. */
+@Tag("slow")
 class ConfigConnectionTest {
 
     private static final String SETUP = "{\"labels\":{\"module\":\"config\"},\"abilityTable\":{}}";

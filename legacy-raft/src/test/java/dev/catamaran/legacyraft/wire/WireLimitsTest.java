@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More keys than a member takes at once: nothing of them is taken for all there is. */
+@Tag("slow")
 class WireLimitsTest {
 
     @Test
