@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Gathers raw settings, the strongest first: command line, environment, {@code
@@ -20,8 +20,9 @@ import java.util.TreeMap;
  */
 public final class SettingSources {
 
-    /** Variables of the launcher, which the server does not read. */
-    private static final Set<String> LAUNCHER_VARIABLES = Set.of("CATAMARAN_JAVA_OPTS");
+    /** Variables of the launcher, of the tool, and of a Kubernetes Service named catamaran. */
+    private static final Pattern OTHER_VARIABLES =
+            Pattern.compile("CATAMARAN_(JAVA_OPTS|(FROM|TO|JOURNAL|SERVICE|PORT)(_.*)?)");
 
     private static final String OUR_KEYS = "catamaran.";
     private static final String OUR_VARIABLES = "CATAMARAN_";
@@ -97,7 +98,8 @@ public final class SettingSources {
     private void addEnvironment(Map<String, String> environment) {
         for (Map.Entry<String, String> entry : new TreeMap<>(environment).entrySet()) {
             String variable = entry.getKey();
-            if (!variable.startsWith(OUR_VARIABLES) || LAUNCHER_VARIABLES.contains(variable)) {
+            if (!variable.startsWith(OUR_VARIABLES)
+                    || OTHER_VARIABLES.matcher(variable).matches()) {
                 continue;
             }
             Raw raw = new Raw(entry.getValue(), "environment variable " + variable);

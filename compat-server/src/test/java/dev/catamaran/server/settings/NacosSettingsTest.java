@@ -74,6 +74,12 @@ class NacosSettingsTest {
                                         .doesNotContain("hunter2", Tokens.SECRET));
     }
 
+    @ParameterizedTest
+    @CsvSource({"FROM_USER", "TO_PASSWORD", "JOURNAL", "SERVICE_HOST", "PORT_8848_TCP"})
+    void variablesOfTheToolAndOfKubernetesDoNotStopTheStart(String name) throws IOException {
+        assertThat(usable("", Map.of("CATAMARAN_" + name, "x")).self()).isEqualTo("127.0.0.1:8848");
+    }
+
     @Test
     void obeysTheVariablesOfTheOfficialImage() throws IOException {
         ServerSettings settings =
