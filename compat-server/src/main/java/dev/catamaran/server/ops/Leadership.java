@@ -104,7 +104,8 @@ public final class Leadership {
     public CompletableFuture<OpsAnswer> orderHere(OrderJson.Kind kind, byte[] body, Caller caller) {
         Order order;
         try {
-            order = OrderJson.read(kind, body);
+            Order sent = OrderJson.read(kind, body);
+            order = caller.proved() ? OrderNotes.givenBy(sent, caller.name()) : sent;
         } catch (IllegalArgumentException illegal) {
             return CompletableFuture.completedFuture(illegal(illegal));
         }

@@ -28,6 +28,16 @@ final class OrderNotes {
         return order instanceof Order.Hold ? "hold" : "release";
     }
 
+    /** The order under another name. */
+    static Order givenBy(Order order, String name) {
+        if (order instanceof Order.MoveTo move) {
+            return new Order.MoveTo(move.to(), move.dryRun(), move.confirm(), move.reason(), name);
+        }
+        return order instanceof Order.Hold hold
+                ? new Order.Hold(hold.reason(), name)
+                : new Order.Release(name);
+    }
+
     /** The name that stands in the order itself. */
     static String by(Order order) {
         if (order instanceof Order.MoveTo move) {

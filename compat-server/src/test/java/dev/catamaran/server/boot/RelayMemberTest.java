@@ -397,6 +397,9 @@ class RelayMemberTest {
                                                 "Origin",
                                                 "http://" + member.address())
                                         .startsWith("200 "));
+        assertThat(as("root", "GET", "/catamaran/v1/explain"))
+                .contains("root")
+                .doesNotContain("somebody else");
         assertThat(
                         member.send(
                                 "POST",
