@@ -105,6 +105,8 @@ public record Companion(
             settings.put("server.port", Integer.toString(address.port()));
             settings.put("nacos.inetutils.ip-address", address.host());
             // the distribution's value is the working directory
+            // it holds the long polls of the whole cluster, and Tomcat's default is 8,192
+            settings.putIfAbsent("server.tomcat.max-connections", "-1");
             settings.put("server.tomcat.basedir", home.folder().toString());
             home.write(settings, companions);
             String memory = environment.getOrDefault("CUSTOM_NACOS_MEMORY", "").strip();
