@@ -52,6 +52,7 @@
     <failsafe.version>3.3.2</failsafe.version>
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
+    <xz.version>1.10</xz.version>
     <jspecify.version>1.0.0</jspecify.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <opentest4j.version>1.3.0</opentest4j.version>
@@ -79,7 +80,7 @@
 
     <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
          Add every new package: separate the names with | and use no spaces or line breaks. -->
-    <nullaway.packages>server.disk|server.settings|server.startup|server.stack.gate|server.auth|server.relay|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.companion|tool.rehearse.applications|registry.json|registry.replay</nullaway.packages>
+    <nullaway.packages>server.disk|server.settings|server.startup|server.stack.gate|server.auth|server.relay|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.companion|tool.schema|tool.derby|tool.config|tool.cluster|tool.upgrade|tool.bridge|tool.explain.logs|tool.rehearse.applications|registry.json|registry.replay</nullaway.packages>
     <lint.args>-Xlint:all,-processing,-serial,-classfile,-path</lint.args>
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</errorprone.args>
     <!-- NullAway would check every @NullMarked package, so all that are not listed above are
@@ -230,6 +231,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -36,10 +36,25 @@
       <groupId>com.alibaba.nacos</groupId>
       <artifactId>nacos-client</artifactId>
     </dependency>
-    <!-- the only library of the 2.x client (see nacos-client-2 below) that 1.4 does not bring -->
+    <!-- the bridge's metrics; the 2.x client (see nacos-client-2 below) needs its core too -->
     <dependency>
       <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+    <!-- the file that describes an upgrade -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <!-- rotated logs -->
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
+    <!-- reads the embedded database of a Nacos home -->
+    <dependency>
+      <groupId>org.apache.derby</groupId>
+      <artifactId>derby</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
