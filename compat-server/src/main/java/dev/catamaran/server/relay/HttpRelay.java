@@ -31,7 +31,7 @@ public final class HttpRelay implements Filter, AutoCloseable {
     static final int MAX_BODY_BYTES = 16 << 20;
 
     /** The buffers that Tomcat and the HTTP client keep for one open call. */
-    private static final int CALL_KB = 160;
+    private static final int CALL_KB = 186;
 
     /** Threads that copy answers; a call that waits for its answer has none. */
     private static final int WRITERS = 32;

@@ -38,7 +38,6 @@ public final class UpstreamWatch implements Supplier<Routing> {
     private static final int MAX_FAILURES = 2;
 
     private static final long INTERVAL_MS = 500;
-    private static final long PAUSE_MS = 1_500;
 
     private final RelaySettings settings;
     private final MemberDirectory members;
@@ -51,14 +50,6 @@ public final class UpstreamWatch implements Supplier<Routing> {
         private Upstream.State state = Upstream.State.UNTRIED;
         private int failures;
         private boolean probing;
-        private long sentNanos;
-        private int ticksSinceSent;
-
-        /** Whether this process stood still during the probe, as in a long garbage collection. */
-        boolean wasPaused() {
-            long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
-            return elapsedMs - ticksSinceSent * INTERVAL_MS > PAUSE_MS;
-        }
     }
 
     public UpstreamWatch(RelaySettings settings, MemberDirectory members, UpstreamClient client) {
@@ -89,11 +80,8 @@ public final class UpstreamWatch implements Supplier<Routing> {
         update();
         for (Upstream server : routing.servers()) {
             Health known = requireNonNull(health.get(server.base()));
-            known.ticksSinceSent++;
             if (!known.probing) {
                 known.probing = true;
-                known.sentNanos = System.nanoTime();
-                known.ticksSinceSent = 0;
                 client.get(server, PROBE, Map.of())
                         .whenCompleteAsync(
                                 (response, failure) ->
@@ -110,9 +98,6 @@ public final class UpstreamWatch implements Supplier<Routing> {
     private void record(Upstream server, Health known, int status, @Nullable Throwable failure) {
         Upstream.State before = known.state;
         known.probing = false;
-        if (failure != null && known.wasPaused()) {
-            return;
-        }
         known.failures = status == 200 ? 0 : known.failures + 1;
         if (status == 200) {
             known.state = Upstream.State.UP;

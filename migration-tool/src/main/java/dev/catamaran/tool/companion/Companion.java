@@ -104,9 +104,10 @@ public record Companion(
         if (gaps.isEmpty()) {
             settings.put("server.port", Integer.toString(address.port()));
             settings.put("nacos.inetutils.ip-address", address.host());
+            // A companion holds the long polls of the whole cluster. The default is 8,192, and
+            // Spring Boot ignores Tomcat's value for no limit, -1.
+            settings.putIfAbsent("server.tomcat.max-connections", "100000");
             // the distribution's value is the working directory
-            // it holds the long polls of the whole cluster, and Tomcat's default is 8,192
-            settings.putIfAbsent("server.tomcat.max-connections", "-1");
             settings.put("server.tomcat.basedir", home.folder().toString());
             home.write(settings, companions);
             String memory = environment.getOrDefault("CUSTOM_NACOS_MEMORY", "").strip();

@@ -119,6 +119,7 @@ class CompanionDatabaseTest {
                 .isEqualTo("rw-------");
         assertThat(NacosProperties.parse(Files.readAllBytes(settings)))
                 .containsEntry("db.password.0", DatabaseServer.PASSWORD)
+                .containsEntry("server.tomcat.max-connections", "100000")
                 .containsEntry("server.port", "8859");
         assertThat(settings.resolveSibling("cluster.conf")).hasContent("127.0.0.1:8859");
     }

@@ -64,7 +64,7 @@ class RelayFiguresIT {
 
     private static SuppliedServer withRoomForPolls(SuppliedServer server) {
         return server.heap(3_072)
-                .setting("server.tomcat.max-connections", "-1")
+                .setting("server.tomcat.max-connections", "100000")
                 .setting("server.tomcat.accept-count", "4096");
     }
 
