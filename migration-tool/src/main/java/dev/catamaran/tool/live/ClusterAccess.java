@@ -29,7 +29,8 @@ public record ClusterAccess(String context, String token) {
             LiveServer server =
                     new LiveServer(new ServerAddress(base.toString(), context), credentials);
             try (server) {
-                return new ClusterAccess(context, server.token());
+                String token = server.token();
+                return new ClusterAccess(server.address().context(), token);
             } catch (IOException e) {
                 if (server.wasReached()) {
                     failure = Optional.of(base.getAuthority() + ": " + e.getMessage());

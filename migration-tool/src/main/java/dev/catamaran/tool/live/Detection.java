@@ -24,12 +24,18 @@ public final class Detection {
      */
     public static ServerKind of(LiveServer server) throws IOException {
         // waits for a server that is only just starting, and fails for one that is not there
-        ServerReply ours = server.call(ServerCall.atRoot("/catamaran/v1/status"));
-        if (ours.isOk() && ours.anyJson().has("phase")) {
-            return new ServerKind(
-                    Generation.CATAMARAN, ours.anyJson().path("version").asString(""));
+        ServerReply state = server.call(ServerCall.of("GET", "/v1/console/server/state"));
+        if (state.redirect().isPresent()) {
+            throw new RefusedException(
+                    server.address() + " is not the server itself. " + state.redirect().get());
         }
-        String version = version(server, "/v1/console/server/state");
+        // outside the context path a gateway may answer anything
+        ServerReply member = server.probe(ServerCall.atRoot("/catamaran/v1/status"));
+        if (member.isOk() && member.anyJson().has("phase")) {
+            return new ServerKind(
+                    Generation.CATAMARAN, member.anyJson().path("version").asString(""));
+        }
+        String version = version(state);
         if (version.isEmpty()) {
             version = version(server, "/v3/admin/core/state");
         }
@@ -42,7 +48,10 @@ public final class Detection {
     }
 
     private static String version(LiveServer server, String path) throws IOException {
-        ServerReply reply = server.once(ServerCall.of("GET", path));
+        return version(server.once(ServerCall.of("GET", path)));
+    }
+
+    private static String version(ServerReply reply) {
         if (!reply.isOk()) {
             return "";
         }

@@ -23,14 +23,14 @@ import tools.jackson.databind.node.ObjectNode;
  * Answers about a service, brought into the form of a 1.x datum and decoded by its codec: the
  * interfaces of all generations use the same names inside.
  */
-final class EntryForm {
+public final class EntryForm {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private EntryForm() {}
 
     /** A service with its configured clusters from {@code {"service":…,"clusters":[…]}} of v1. */
-    static ServiceEntry ofCatalog(ServiceKey key, JsonNode detail) throws IOException {
+    public static ServiceEntry ofCatalog(ServiceKey key, JsonNode detail) throws IOException {
         ObjectNode service = copy(detail.path("service"));
         ObjectNode clusters = service.putObject("clusterMap");
         for (JsonNode cluster : detail.path("clusters")) {
@@ -41,7 +41,7 @@ final class EntryForm {
     }
 
     /** A service with its clusters from the data of {@code GET /v3/admin/ns/service}. */
-    static ServiceEntry ofV3(ServiceKey key, JsonNode data) throws IOException {
+    public static ServiceEntry ofV3(ServiceKey key, JsonNode data) throws IOException {
         ObjectNode service = copy(data);
         ObjectNode clusters = service.putObject("clusterMap");
         data.path("clusterMap")

@@ -46,6 +46,8 @@ public final class HttpClientFactory {
         return HttpClients.custom()
                 .setConnectionManager(
                         PoolingHttpClientConnectionManagerBuilder.create()
+                                // client certificates come from javax.net.ssl.keyStore
+                                .useSystemProperties()
                                 .setMaxConnPerRoute(connectionsPerServer)
                                 .setMaxConnTotal(connectionsInTotal)
                                 .setDefaultConnectionConfig(connections)

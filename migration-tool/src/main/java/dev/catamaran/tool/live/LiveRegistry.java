@@ -89,6 +89,13 @@ public final class LiveRegistry implements AutoCloseable {
         }
     }
 
+    /** The keys of all services, also of those that have only ephemeral instances. */
+    public Collection<ServiceKey> serviceKeys() throws IOException {
+        return kind.generation() == Generation.V3X
+                ? new AdminReader(server, alsoNamespaces).services()
+                : new CatalogReader(server, alsoNamespaces).services();
+    }
+
     private RegistryReader reader() throws IOException {
         return switch (kind.generation()) {
             case V1X -> {
@@ -127,7 +134,7 @@ public final class LiveRegistry implements AutoCloseable {
         if (missing.isEmpty()) {
             return missing;
         }
-        Optional<SortedSet<String>> listed = namespaces().listed();
+        Optional<SortedSet<String>> listed = namespaces().listedIfAvailable();
         listed.ifPresentOrElse(missing::removeAll, missing::clear);
         return missing;
     }

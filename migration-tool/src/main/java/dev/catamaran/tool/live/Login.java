@@ -106,6 +106,9 @@ final class Login {
         if (last != null && isOutage(last.status(), refused)) {
             throw last.unexpected();
         }
+        if (last != null && last.redirect().isPresent()) {
+            throw new RefusedException("the login failed. " + last.redirect().orElseThrow());
+        }
         if (refused) {
             boolean noUpstream = last != null && last.status() == 501;
             throw new RefusedException(

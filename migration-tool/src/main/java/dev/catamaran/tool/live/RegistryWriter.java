@@ -34,6 +34,11 @@ public final class RegistryWriter {
     private final ServerKind kind;
     private final Interface by;
 
+    /** Writes by the interface that fits this kind of server. */
+    public RegistryWriter(LiveServer server, ServerKind kind) {
+        this(server, kind, Interface.of(kind));
+    }
+
     RegistryWriter(LiveServer server, ServerKind kind, Interface by) {
         this.server = requireNonNull(server, "server is null");
         this.kind = requireNonNull(kind, "kind is null");
@@ -47,11 +52,37 @@ public final class RegistryWriter {
      *     the same
      */
     public void put(ServiceRecord record, boolean exists) throws IOException {
-        ServerReply reply = server.call(service(exists ? "PUT" : "POST", record));
+        ServerReply reply = exists ? server.call(service("PUT", record)) : create(record);
         if (!isDone(reply) && (isThere(reply) || isNotThere(reply))) {
-            reply = server.call(service(exists ? "POST" : "PUT", record));
+            reply = exists ? create(record) : server.call(service("PUT", record));
         }
         demandDone(reply, record.key().text());
+    }
+
+    private ServerReply create(ServiceRecord record) throws IOException {
+        if (!ignoresPostForms()) {
+            return server.call(service("POST", record));
+        }
+        ServiceKey key = record.key();
+        ServerReply created =
+                server.call(
+                        ServerCall.of("POST", by.service())
+                                .inQuery("namespaceId", key.namespace())
+                                .inQuery("groupName", key.group())
+                                .inQuery("serviceName", key.grouped()));
+        return isDone(created) ? onceKnown(() -> server.call(service("PUT", record))) : created;
+    }
+
+    /**
+     * Later 1.4 releases consume the body of a POST under /v1/ns before they parse it. They do read
+     * the form of a PUT, which in 1.x also registers an instance that is not there yet.
+     */
+    private boolean ignoresPostForms() {
+        return kind.generation() == Generation.V1X && kind.isAtLeast(1, 4);
+    }
+
+    private String registration() {
+        return ignoresPostForms() ? "PUT" : "POST";
     }
 
     private ServerCall service(String method, ServiceRecord record) {
@@ -103,7 +134,7 @@ public final class RegistryWriter {
         ServerReply reply =
                 server.call(
                         fields(
-                                ServerCall.of("POST", by.instance()),
+                                ServerCall.of(registration(), by.instance()),
                                 record.key(),
                                 record.weight(),
                                 record.enabled(),
@@ -116,7 +147,7 @@ public final class RegistryWriter {
      * overrides it is the same as registering it so.
      */
     public void put(OverrideRecord record) throws IOException {
-        String method = kind.keepsOverrides() ? "PUT" : "POST";
+        String method = kind.keepsOverrides() ? "PUT" : registration();
         ServerReply reply =
                 onceKnown(
                         () ->

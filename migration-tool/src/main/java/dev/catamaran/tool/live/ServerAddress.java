@@ -1,10 +1,13 @@
 package dev.catamaran.tool.live;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Where a server is reached.
@@ -15,7 +18,12 @@ import java.util.Optional;
 public record ServerAddress(String root, String context) {
 
     private static final int DEFAULT_PORT = 8848;
-    private static final String DEFAULT_CONTEXT = "/nacos";
+    private static final int DEFAULT_TLS_PORT = 443;
+    static final String DEFAULT_CONTEXT = "/nacos";
+
+    /** {@link URI} finds no host in names with an underscore, which Compose gives to containers. */
+    private static final Pattern AUTHORITY =
+            Pattern.compile("(\\[[^\\]]+\\]|[\\w.-]+)(?::(\\d{1,5}))?");
 
     public ServerAddress {
         requireNonNull(root, "root is null");
@@ -23,8 +31,9 @@ public record ServerAddress(String root, String context) {
     }
 
     /**
-     * An address as operators write it: {@code http://host}, {@code https://host:port/context}; the
-     * port is 8848 and the context {@code /nacos} unless said.
+     * An address as operators write it: {@code http://host}, {@code https://[::1]:port/context}.
+     * The port is 8848 (443 with https) and the context {@code /nacos} unless said; {@link
+     * LiveServer} finds a server that has the root context instead.
      *
      * @return empty if it is none, or holds a user or a query
      */
@@ -38,18 +47,21 @@ public record ServerAddress(String root, String context) {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-        if (uri.getHost() == null || uri.getUserInfo() != null || uri.getQuery() != null) {
+        Matcher authority = AUTHORITY.matcher(requireNonNullElse(uri.getRawAuthority(), ""));
+        if (!authority.matches() || uri.getQuery() != null) {
             return Optional.empty();
         }
-        int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-        String path = uri.getPath() == null ? "" : uri.getPath().replaceAll("/+$", "");
+        String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
+        int usual = scheme.equals("https") ? DEFAULT_TLS_PORT : DEFAULT_PORT;
+        int port = authority.group(2) == null ? usual : Integer.parseInt(authority.group(2));
+        if (port < 1 || port > 65_535) {
+            return Optional.empty();
+        }
+        // the address of the console, copied from a browser, ends in index.html
+        String path = requireNonNullElse(uri.getRawPath(), "").replaceAll("/+(index\\.html)?$", "");
         return Optional.of(
                 new ServerAddress(
-                        uri.getScheme().toLowerCase(Locale.ROOT)
-                                + "://"
-                                + uri.getHost()
-                                + ":"
-                                + port,
+                        scheme + "://" + authority.group(1) + ":" + port,
                         path.isEmpty() ? DEFAULT_CONTEXT : path));
     }
 

@@ -2,6 +2,9 @@ package dev.catamaran.tool.live;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * What a server is.
  *
@@ -9,6 +12,8 @@ import static java.util.Objects.requireNonNull;
  * @param version what it says; empty if it does not say
  */
 public record ServerKind(Generation generation, String version) {
+
+    private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     public ServerKind {
         requireNonNull(generation, "generation is null");
@@ -26,6 +31,17 @@ public record ServerKind(Generation generation, String version) {
     /** Whether what operators set for an instance is kept apart from what its client registered. */
     public boolean keepsOverrides() {
         return generation == Generation.V2X || generation == Generation.V3X;
+    }
+
+    /** Whether it says that it is this Nacos release or a later one. */
+    public boolean isAtLeast(int major, int minor) {
+        Matcher release = RELEASE.matcher(version);
+        if (generation == Generation.CATAMARAN || !release.lookingAt()) {
+            return generation == Generation.V3X && major < 3;
+        }
+        int itsMajor = Integer.parseInt(release.group(1));
+        return itsMajor > major
+                || (itsMajor == major && Integer.parseInt(release.group(2)) >= minor);
     }
 
     @Override

@@ -3,6 +3,9 @@ package dev.catamaran.tool.live;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -14,19 +17,36 @@ import tools.jackson.databind.node.MissingNode;
  * @param call what it was asked
  * @param status HTTP status
  * @param text body
+ * @param headers response headers by their names in lower case
  */
-record ServerReply(ServerCall call, int status, String text) {
+public record ServerReply(ServerCall call, int status, String text, Map<String, String> headers) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int MAX_SHOWN = 200;
 
-    ServerReply {
+    public ServerReply {
         requireNonNull(call, "call is null");
         requireNonNull(text, "text is null");
+        headers = Map.copyOf(headers);
     }
 
-    boolean isOk() {
+    public boolean isOk() {
         return status == 200;
+    }
+
+    /** Whether the server has no such route: 404, 410 (retired in 3.x) or 501. */
+    public boolean isNoRoute() {
+        return status == 404 || status == 410 || status == 501;
+    }
+
+    /** Whether the server wants a login, or a user with more rights. */
+    public boolean isForbidden() {
+        return status == 401 || status == 403;
+    }
+
+    /** The value of a response header, in whichever case its name is written. */
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
 
     /**
@@ -34,7 +54,7 @@ record ServerReply(ServerCall call, int status, String text) {
      *
      * @throws IOException if it is no good answer or no JSON
      */
-    JsonNode json() throws IOException {
+    public JsonNode json() throws IOException {
         if (!isOk()) {
             throw unexpected();
         }
@@ -46,7 +66,7 @@ record ServerReply(ServerCall call, int status, String text) {
     }
 
     /** The body, or a missing node if it is no JSON. */
-    JsonNode anyJson() {
+    public JsonNode anyJson() {
         try {
             return JSON.readTree(text);
         } catch (JacksonException e) {
@@ -55,7 +75,7 @@ record ServerReply(ServerCall call, int status, String text) {
     }
 
     /** The {@code data} of a v2 or v3 answer. */
-    JsonNode data() throws IOException {
+    public JsonNode data() throws IOException {
         JsonNode json = json();
         if (json.path("code").asInt(-1) != 0) {
             throw unexpected();
@@ -63,11 +83,25 @@ record ServerReply(ServerCall call, int status, String text) {
         return json.path("data");
     }
 
-    IOException unexpected() {
-        return new IOException(call + " answered " + status + ": " + shown());
+    /** The failure for an answer that the caller cannot use; a refusal if rights are lacking. */
+    public IOException unexpected() {
+        String answered = call + " answered " + status + ": " + shown();
+        if (isForbidden()) {
+            return new RefusedException(answered + ". Name a user who has this right, or an admin");
+        }
+        return new IOException(answered + redirect().map(to -> ". " + to).orElse(""));
     }
 
-    String shown() {
+    /** Where a redirect leads and what to do. Redirects are not followed: logins would go along. */
+    Optional<String> redirect() {
+        return header("Location")
+                .filter(location -> status / 100 == 3)
+                .map(location -> location.replaceFirst("[?#].*", ""))
+                .map(to -> "It redirects to " + to + ": name that server, if it is the one meant");
+    }
+
+    /** The start of the body in one line. */
+    public String shown() {
         String line = text.replaceAll("\\s+", " ").strip();
         return line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "…" : line;
     }

@@ -14,11 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -68,6 +70,9 @@ public final class FakeNacos implements AutoCloseable {
 
     /** Every write in order, as {@code METHOD path}. */
     private final List<String> log = new CopyOnWriteArrayList<>();
+
+    /** The URLs that an access log would hold. */
+    private final Queue<String> requestLines = new ConcurrentLinkedQueue<>();
 
     private volatile IntPredicate beforeWrite = number -> true;
     private volatile String user = "";
@@ -150,6 +155,10 @@ public final class FakeNacos implements AutoCloseable {
         return List.copyOf(log);
     }
 
+    public List<String> requestLines() {
+        return List.copyOf(requestLines);
+    }
+
     public int logins() {
         return logins.get();
     }
@@ -159,7 +168,17 @@ public final class FakeNacos implements AutoCloseable {
         Map<String, String> params = new HashMap<>();
         String query = exchange.getRequestURI().getRawQuery();
         parse(query == null ? "" : query, params);
-        parse(new String(body, StandardCharsets.UTF_8), params);
+        // as 1.4.6 does
+        boolean ignoresForm =
+                kind == Kind.V1_CATALOG
+                        && exchange.getRequestMethod().equals("POST")
+                        && exchange.getRequestURI().getPath().contains("/v1/ns/");
+        parse(ignoresForm ? "" : new String(body, StandardCharsets.UTF_8), params);
+        requestLines.add(exchange.getRequestURI().toString());
+        String bearer = exchange.getRequestHeaders().getFirst("Authorization");
+        if (bearer != null) {
+            params.put("accessToken", bearer.replaceFirst("^Bearer ", ""));
+        }
         Answer answer;
         try {
             answer =

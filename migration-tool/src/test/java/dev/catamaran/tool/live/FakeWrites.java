@@ -86,10 +86,12 @@ final class FakeWrites {
                 new RegistryCommand.PutService(
                         new ServiceRecord(
                                 key,
-                                Float.parseFloat(params.get("protectThreshold")),
-                                labels(params.get("metadata")),
+                                Float.parseFloat(params.getOrDefault("protectThreshold", "0")),
+                                labels(params.getOrDefault("metadata", "{}")),
                                 FieldJson.readSelector(
-                                        FakePages.JSON.readTree(params.get("selector"))),
+                                        FakePages.JSON.readTree(
+                                                params.getOrDefault(
+                                                        "selector", "{\"type\":\"none\"}"))),
                                 LegacyExtras.NONE)));
         return Answer.ok("ok");
     }

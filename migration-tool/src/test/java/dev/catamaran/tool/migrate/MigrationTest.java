@@ -80,7 +80,9 @@ class MigrationTest {
             assertThat(report.digests().reached()).isEqualTo(report.digests().wanted());
             assertThat(VisibleRecords.of(target.held().effective(), false).entries())
                     .isEqualTo(VisibleRecords.of(RICH.effective(), false).entries());
-            assertThat(report.counts().written()).isEqualTo(target.writes());
+            // 1.4 takes two requests to create a service
+            int extra = kind == Kind.V1_CATALOG ? RICH.table().serviceCount() : 0;
+            assertThat(report.counts().written() + extra).isEqualTo(target.writes());
             boolean apart = kind == Kind.V2 || kind == Kind.V3;
             assertThat(target.held().overrides()).isEqualTo(apart ? RICH.overrides() : Map.of());
             if (by == Interface.V2) {
