@@ -81,7 +81,7 @@ public final class NacosProperties {
     public static Map<String, String> parse(byte[] file) {
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(SavedText.decode(file)));
+            properties.load(new StringReader(withoutInvisibleSpaces(SavedText.decode(file))));
         } catch (IOException impossible) {
             throw new AssertionError("a string can be read", impossible);
         }
@@ -90,6 +90,22 @@ public final class NacosProperties {
                 .stringPropertyNames()
                 .forEach(key -> entries.put(key, properties.getProperty(key)));
         return entries;
+    }
+
+    /** {@link Properties} would take no-break and zero-width spaces for part of a key or value. */
+    private static String withoutInvisibleSpaces(String text) {
+        StringBuilder plain = new StringBuilder();
+        boolean continued = false;
+        for (String line : text.lines().map(SavedText::strip).toList()) {
+            int equals = continued ? -1 : line.indexOf('=');
+            String key = equals < 0 ? line : SavedText.strip(line.substring(0, equals));
+            // in "key: a = b" the equals sign belongs to the value
+            boolean isKey = equals >= 0 && key.matches("[^\\s:\\\\]+");
+            plain.append(isKey ? key + "=" + SavedText.strip(line.substring(equals + 1)) : line);
+            plain.append('\n');
+            continued = line.endsWith("\\");
+        }
+        return plain.toString();
     }
 
     /** The keys that the files set. */
