@@ -59,7 +59,14 @@ final class JournalOptions {
 
     /** The option that names this journal, with a space before it; empty for the usual one. */
     String again() {
-        return file != null ? " --journal " + file : url != null ? " --journal-url " + url : "";
+        return file != null
+                ? " --journal " + file
+                : url != null ? " --journal-url " + quoted(url) : "";
+    }
+
+    /** A URL's options are joined by {@code &}, at which a shell would cut the command. */
+    private static String quoted(String url) {
+        return url.contains("?") ? "'" + url + "'" : url;
     }
 
     private JournalPlace place(Map<String, String> environment) throws IOException {

@@ -32,6 +32,10 @@ public final class Claim {
         return worker;
     }
 
+    long leaseMs() {
+        return journal.leaseMs();
+    }
+
     long fence() {
         return fence;
     }

@@ -2,11 +2,15 @@ package dev.catamaran.tool.job;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -39,7 +43,7 @@ public final class Journal implements AutoCloseable {
     private static final int MAX_RUNNING = 1_000;
 
     private final JournalPlace place;
-    private final Connection connection;
+    private final JournalConnection database;
     private final JobRows rows;
     private final SecureRandom random = new SecureRandom();
 
@@ -47,7 +51,7 @@ public final class Journal implements AutoCloseable {
 
     private Journal(JournalPlace place, Connection connection, long leaseMs) {
         this.place = place;
-        this.connection = connection;
+        this.database = new JournalConnection(place, connection);
         this.leaseMs = leaseMs;
         this.rows = new JobRows(Worker.here());
     }
@@ -101,7 +105,7 @@ public final class Journal implements AutoCloseable {
                         + " VALUES (?, ?, ?, ?, ?, '', 'QUEUED', '', '', '', "
                         + nowMs()
                         + ", 0, 0, '', '', 0, 0)";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+        try (PreparedStatement insert = database.get().prepareStatement(sql)) {
             insert.setString(1, id);
             insert.setString(2, verb);
             insert.setString(3, who);
@@ -168,6 +172,7 @@ public final class Journal implements AutoCloseable {
                         + nowMs()
                         + " + ? WHERE id = ? AND fence = ?";
         try {
+            Connection connection = database.get();
             connection.setAutoCommit(false);
             try (PreparedStatement free = connection.prepareStatement(select)) {
                 for (int i = 0; i < values.size(); i++) {
@@ -240,7 +245,7 @@ public final class Journal implements AutoCloseable {
                         + where
                         + " ORDER BY created_ms DESC, id DESC LIMIT "
                         + limit;
-        try (PreparedStatement select = connection.prepareStatement(sql)) {
+        try (PreparedStatement select = database.get().prepareStatement(sql)) {
             for (int i = 0; i < values.size(); i++) {
                 select.setString(i + 1, values.get(i));
             }
@@ -265,7 +270,7 @@ public final class Journal implements AutoCloseable {
         String sql =
                 "SELECT number, subject, state, digest, detail, ended_ms FROM catamaran_step"
                         + " WHERE job_id = ? ORDER BY number";
-        try (PreparedStatement select = connection.prepareStatement(sql)) {
+        try (PreparedStatement select = database.get().prepareStatement(sql)) {
             select.setString(1, jobId);
             List<Step> steps = new ArrayList<>();
             try (ResultSet found = select.executeQuery()) {
@@ -291,7 +296,7 @@ public final class Journal implements AutoCloseable {
      */
     synchronized void endLease(Job job) throws JournalException {
         String sql = "UPDATE catamaran_job SET lease_until_ms = 0 WHERE id = ? AND fence = ?";
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
+        try (PreparedStatement update = database.get().prepareStatement(sql)) {
             update.setString(1, job.id());
             update.setLong(2, job.claim().fence());
             update.executeUpdate();
@@ -305,7 +310,7 @@ public final class Journal implements AutoCloseable {
         String sql =
                 "UPDATE catamaran_job SET lease_until_ms = 0, fence = fence + 1"
                         + " WHERE id = ? AND fence = ? AND state = 'RUNNING'";
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
+        try (PreparedStatement update = database.get().prepareStatement(sql)) {
             update.setString(1, claim.jobId());
             update.setLong(2, claim.fence());
             update.executeUpdate();
@@ -319,34 +324,81 @@ public final class Journal implements AutoCloseable {
         void on(Connection connection) throws SQLException;
     }
 
-    /** Renews the lease and does the work in one transaction. */
-    synchronized void fenced(Claim claim, FencedWork work)
-            throws JournalException, LostClaimException {
+    /**
+     * Renews the lease and does the work in one transaction. While the connection is lost, it is
+     * tried again for half a lease, so the work must be repeatable.
+     */
+    void fenced(Claim claim, FencedWork work) throws JournalException, LostClaimException {
+        RetryPolicy<Object> whileLost =
+                RetryPolicy.builder()
+                        .handleIf(e -> e instanceof SQLException && !claim.isReleased() && isLost())
+                        .withDelay(Duration.ofMillis(Math.max(1, leaseMs / 60)))
+                        .withMaxDuration(Duration.ofMillis(Math.max(2, leaseMs / 2)))
+                        .withMaxAttempts(-1)
+                        .build();
+        boolean held;
+        try {
+            held =
+                    Failsafe.with(whileLost)
+                            .get(attempt -> tryFenced(claim, work, attempt.isRetry()));
+        } catch (FailsafeException e) {
+            throw broken(e.getCause() instanceof Exception cause ? cause : e);
+        }
+        if (!held) {
+            throw new LostClaimException(claim.jobId());
+        }
+    }
+
+    private synchronized boolean isLost() {
+        return database.isLost();
+    }
+
+    /** Returns false if the claim no longer stands. */
+    private synchronized boolean tryFenced(Claim claim, FencedWork work, boolean isRetry)
+            throws SQLException {
         String renew =
                 "UPDATE catamaran_job SET lease_until_ms = "
                         + nowMs()
                         + " + ? WHERE id = ? AND fence = ? AND state = 'RUNNING'";
-        try {
-            connection.setAutoCommit(false);
-            try (PreparedStatement update = connection.prepareStatement(renew)) {
-                update.setLong(1, leaseMs);
-                update.setString(2, claim.jobId());
-                update.setLong(3, claim.fence());
-                if (update.executeUpdate() != 1) {
-                    connection.rollback();
-                    throw new LostClaimException(claim.jobId());
-                }
-                work.on(connection);
-                connection.commit();
-            } catch (SQLException e) {
+        Connection connection = database.get();
+        connection.setAutoCommit(false);
+        try (PreparedStatement update = connection.prepareStatement(renew)) {
+            update.setLong(1, leaseMs);
+            update.setString(2, claim.jobId());
+            update.setLong(3, claim.fence());
+            if (update.executeUpdate() != 1) {
                 connection.rollback();
-                throw e;
-            } finally {
+                // the attempt before may have finished the job, and only its answer was lost
+                return isRetry && hasFence(connection, claim);
+            }
+            work.on(connection);
+            connection.commit();
+            return true;
+        } catch (SQLException e) {
+            if (!connection.isClosed()) {
+                connection.rollback();
+            }
+            throw e;
+        } finally {
+            if (!connection.isClosed()) {
                 connection.setAutoCommit(true);
             }
-        } catch (SQLException e) {
-            throw broken(e);
         }
+    }
+
+    private static boolean hasFence(Connection connection, Claim claim) throws SQLException {
+        String sql = "SELECT id FROM catamaran_job WHERE id = ? AND fence = ?";
+        try (PreparedStatement select = connection.prepareStatement(sql)) {
+            select.setString(1, claim.jobId());
+            select.setLong(2, claim.fence());
+            try (ResultSet found = select.executeQuery()) {
+                return found.next();
+            }
+        }
+    }
+
+    long leaseMs() {
+        return leaseMs;
     }
 
     String nowMs() {
@@ -357,7 +409,7 @@ public final class Journal implements AutoCloseable {
         return text.length() > MAX_OUTCOME ? text.substring(0, MAX_OUTCOME) + "…" : text;
     }
 
-    private JournalException broken(SQLException e) {
+    private JournalException broken(Exception e) {
         return new JournalException(
                 "the journal of jobs ("
                         + place
@@ -376,7 +428,7 @@ public final class Journal implements AutoCloseable {
     @Override
     public synchronized void close() throws JournalException {
         try {
-            connection.close();
+            database.close();
         } catch (SQLException e) {
             throw broken(e);
         }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.job;
 
+import dev.catamaran.tool.jdbc.MysqlUrl;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
@@ -7,7 +8,6 @@ import dev.failsafe.function.CheckedSupplier;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,6 +42,8 @@ final class JournalDoor {
                     .withMaxDuration(Duration.ofSeconds(20))
                     .withMaxAttempts(-1)
                     .build();
+
+    private static final String LOGIN = "CATAMARAN_JOURNAL_USER and CATAMARAN_JOURNAL_PASSWORD";
 
     private JournalDoor() {}
 
@@ -89,9 +91,7 @@ final class JournalDoor {
     }
 
     private static boolean look(JournalPlace place) throws JournalException {
-        try (Connection connection =
-                        DriverManager.getConnection(
-                                place.jdbcUrl(), place.user(), place.password());
+        try (Connection connection = place.connect();
                 PreparedStatement look =
                         connection.prepareStatement("SELECT id FROM catamaran_job WHERE 1 = 0")) {
             look.executeQuery().close();
@@ -110,7 +110,7 @@ final class JournalDoor {
     private static Connection enter(JournalPlace place) throws JournalException {
         try {
             Flyway.configure()
-                    .dataSource(place.jdbcUrl(), place.user(), place.password())
+                    .dataSource(new JournalDataSource(place))
                     .locations("classpath:dev/catamaran/tool/job/schema")
                     .table("catamaran_schema_history")
                     .placeholders(
@@ -124,11 +124,12 @@ final class JournalDoor {
                     .baselineVersion("0")
                     .load()
                     .migrate();
-            Connection connection =
-                    DriverManager.getConnection(place.jdbcUrl(), place.user(), place.password());
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-            return connection;
-        } catch (FlywayException | SQLException | DbException e) {
+            return place.connect();
+        } catch (FlywayException e) {
+            // Flyway's own first line does not say why a connection failed
+            boolean isDrivers = place.database() != Database.H2;
+            throw unusable(place, isDrivers && e.getCause() instanceof SQLException sql ? sql : e);
+        } catch (SQLException | DbException e) {
             throw unusable(place, e);
         }
     }
@@ -138,8 +139,9 @@ final class JournalDoor {
                 place.database() == Database.H2
                         ? "Check that the file is a journal and that you may write it and its"
                                 + " folder"
-                        : "Check that the database runs and that CATAMARAN_JOURNAL_USER and"
-                                + " CATAMARAN_JOURNAL_PASSWORD are right";
+                        : place.database() == Database.MYSQL && e instanceof SQLException sql
+                                ? MysqlUrl.advice(sql, LOGIN)
+                                : "Check that the database runs and that " + LOGIN + " are right";
         return new JournalException(
                 "the journal of jobs cannot be opened ("
                         + place

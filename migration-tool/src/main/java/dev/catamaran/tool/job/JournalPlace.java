@@ -2,6 +2,7 @@ package dev.catamaran.tool.job;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.jdbc.MysqlUrl;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -9,13 +10,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Properties;
 
 /** Where a journal lives and how to get in. Shows no password. */
 public final class JournalPlace {
 
     private static final String ENDING = ".mv.db";
+
+    /** Short enough to connect again within a lease. */
+    private static final Duration SOCKET_TIMEOUT = Duration.ofMillis(Journal.LEASE_MS / 4);
 
     private final Database database;
     private final String jdbcUrl;
@@ -150,11 +159,8 @@ public final class JournalPlace {
                             Database.POSTGRESQL, url, user, password, url, Optional.empty()));
         }
         if (lower.startsWith("jdbc:mariadb:") || lower.startsWith("jdbc:mysql:")) {
-            // one driver speaks to both
-            String driven = "jdbc:mariadb:" + url.substring(url.indexOf(':', 5) + 1);
             return Optional.of(
-                    new JournalPlace(
-                            Database.MYSQL, driven, user, password, url, Optional.empty()));
+                    new JournalPlace(Database.MYSQL, url, user, password, url, Optional.empty()));
         }
         return Optional.empty();
     }
@@ -163,16 +169,38 @@ public final class JournalPlace {
         return database;
     }
 
-    String jdbcUrl() {
-        return jdbcUrl;
+    /** Opens a connection on which a silent database cannot block a job for good. */
+    Connection connect() throws SQLException {
+        Connection connection = database == Database.MYSQL ? connectToMysql() : connectByUrl();
+        try {
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
     }
 
-    String user() {
-        return user;
+    private Connection connectToMysql() throws SQLException {
+        MysqlUrl url;
+        try {
+            url = MysqlUrl.parse(jdbcUrl);
+        } catch (IllegalArgumentException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
+        String timeout = Long.toString(SOCKET_TIMEOUT.toMillis());
+        return (url.hasTimeout() ? url : url.with("socketTimeout", timeout)).open(user, password);
     }
 
-    String password() {
-        return password;
+    private Connection connectByUrl() throws SQLException {
+        Properties properties = new Properties();
+        properties.setProperty("user", user);
+        properties.setProperty("password", password);
+        if (database == Database.POSTGRESQL) {
+            // a timeout in the URL wins over this one
+            properties.setProperty("socketTimeout", Long.toString(SOCKET_TIMEOUT.toSeconds()));
+        }
+        return DriverManager.getConnection(jdbcUrl, properties);
     }
 
     /** The place as an operator names it. */

@@ -12,12 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseKeeper implements AutoCloseable {
 
-    /** Three may fail before the lease is over. */
-    private static final long INTERVAL_MS = Journal.LEASE_MS / 4;
+    /** A quarter of the lease. */
+    private final long intervalMs;
 
-    /** A worker that slept stops itself before another may have begun. */
-    private static final long TRUST_NANOS =
-            TimeUnit.MILLISECONDS.toNanos(Journal.LEASE_MS - INTERVAL_MS);
+    /** A worker that could not renew stops itself before another may have begun. */
+    private final long trustNanos;
 
     private final Claim claim;
     private final ScheduledExecutorService thread;
@@ -27,6 +26,8 @@ public final class LeaseKeeper implements AutoCloseable {
     /** Begins nothing yet. */
     public LeaseKeeper(Claim claim) {
         this.claim = claim;
+        this.intervalMs = claim.leaseMs() / 4;
+        this.trustNanos = TimeUnit.MILLISECONDS.toNanos(claim.leaseMs() - intervalMs);
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(
                         task -> {
@@ -38,16 +39,18 @@ public final class LeaseKeeper implements AutoCloseable {
 
     /** Begins to renew the claim. */
     public void start() {
-        thread.scheduleAtFixedRate(this::renew, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::renew, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
-    private void renew() {
+    void renew() {
         long begun = System.nanoTime();
         try {
             claim.renew();
             renewedNanos = begun;
-        } catch (IOException e) {
+        } catch (LostClaimException e) {
             lost = e;
+        } catch (JournalException e) {
+            // the lease still runs; check() stops the worker if no renewal succeeds in time
         }
     }
 
@@ -64,10 +67,11 @@ public final class LeaseKeeper implements AutoCloseable {
         if (why != null) {
             throw new IOException(why.getMessage(), why);
         }
-        if (System.nanoTime() - renewedNanos > TRUST_NANOS) {
-            // after a long sleep of the whole process the renewal comes too late: ask now
+        long now = System.nanoTime();
+        if (now - renewedNanos > trustNanos) {
+            // after failed renewals, or a long sleep of the whole process: ask now
             claim.renew();
-            renewedNanos = System.nanoTime();
+            renewedNanos = now;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.catamaran.tool.job;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.jdbc.MysqlUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +30,10 @@ public final class DatabaseServer implements AutoCloseable {
     public static final String USER = "ops";
     public static final String PASSWORD = "correct horse";
 
+    private static final String MYSQL_HOME = "TEST_MYSQL_HOME";
+
     /** Both start in 3 s here; a loaded machine takes longer. */
-    private static final Duration START_LIMIT = Duration.ofSeconds(90);
+    private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
     private final Process process;
     private final String jdbcUrl;
@@ -97,15 +101,7 @@ public final class DatabaseServer implements AutoCloseable {
                 "--datadir=" + data,
                 "--skip-test-db",
                 "--auth-root-authentication-method=normal");
-        Path script = folder.resolve("init.sql");
-        Files.writeString(
-                script,
-                """
-                CREATE DATABASE IF NOT EXISTS journal;
-                CREATE USER IF NOT EXISTS '%s'@'127.0.0.1' IDENTIFIED BY '%s';
-                GRANT ALL ON journal.* TO '%s'@'127.0.0.1';
-                """
-                        .formatted(USER, PASSWORD, USER));
+        Path script = initScript(folder);
         int port = freePort();
         return Optional.of(
                 start(
@@ -121,7 +117,58 @@ public final class DatabaseServer implements AutoCloseable {
                                 "--skip-name-resolve",
                                 "--socket=" + data.resolve("s"),
                                 "--pid-file=" + data.resolve("p"),
+                                "--skip-ssl",
                                 "--init-file=" + script)));
+    }
+
+    /**
+     * MySQL 8 with its default login and a certificate of its own, whose CA is {@code data/ca.pem}.
+     * Empty, and said aloud, unless {@code TEST_MYSQL_HOME} names its home.
+     */
+    public static Optional<DatabaseServer> mysql8(Path folder) throws Exception {
+        Path daemon = Path.of(System.getenv().getOrDefault(MYSQL_HOME, ""), "bin", "mysqld");
+        if (!Files.isExecutable(daemon)) {
+            System.err.println("SKIPPED: " + MYSQL_HOME + " does not name the home of a MySQL 8");
+            return Optional.empty();
+        }
+        List<String> common =
+                List.of(
+                        daemon.toString(),
+                        "--no-defaults",
+                        "--user=" + System.getProperty("user.name"),
+                        "--datadir=" + Files.createDirectories(folder).resolve("data"),
+                        "--innodb-redo-log-capacity=8M",
+                        "--innodb-flush-method=nosync",
+                        "--innodb-doublewrite=OFF",
+                        "--performance-schema=OFF",
+                        "--skip-log-bin");
+        run(
+                folder,
+                "root",
+                Stream.concat(common.stream(), Stream.of("--initialize-insecure"))
+                        .toArray(String[]::new));
+        int port = freePort();
+        List<String> command = new ArrayList<>(common);
+        command.addAll(
+                List.of(
+                        "--port=" + port,
+                        "--bind-address=127.0.0.1",
+                        "--skip-name-resolve",
+                        "--mysqlx=OFF",
+                        "--socket=s",
+                        "--init-file=" + initScript(folder)));
+        return Optional.of(start(folder, "jdbc:mysql://127.0.0.1:" + port + "/journal", command));
+    }
+
+    private static Path initScript(Path folder) throws IOException {
+        return Files.writeString(
+                folder.resolve("init.sql"),
+                """
+                CREATE DATABASE IF NOT EXISTS journal;
+                CREATE USER IF NOT EXISTS '%s'@'127.0.0.1' IDENTIFIED BY '%s';
+                GRANT ALL ON *.* TO '%s'@'127.0.0.1' WITH GRANT OPTION;
+                """
+                        .formatted(USER, PASSWORD, USER));
     }
 
     private static Optional<DatabaseServer> missing(String what) {
@@ -203,7 +250,7 @@ public final class DatabaseServer implements AutoCloseable {
         if (!process.isAlive()) {
             throw new IllegalStateException("the server has ended, see " + log);
         }
-        try (Connection connection = DriverManager.getConnection(jdbcUrl, USER, PASSWORD)) {
+        try (Connection connection = connect(jdbcUrl)) {
             return !connection.isClosed();
         } catch (SQLException e) {
             return false;
@@ -212,6 +259,27 @@ public final class DatabaseServer implements AutoCloseable {
 
     public String url() {
         return jdbcUrl;
+    }
+
+    /** Connects as {@link #USER}, who has all rights. MySQL and MariaDB take whole scripts. */
+    public static Connection connect(String url) throws SQLException {
+        return url.startsWith("jdbc:postgresql:")
+                ? DriverManager.getConnection(url, USER, PASSWORD)
+                : MysqlUrl.parse(url).with("allowMultiQueries", "true").open(USER, PASSWORD);
+    }
+
+    /** Runs statements in the database of {@link #url}. */
+    public void execute(String sql) throws SQLException {
+        try (Connection connection = connect(jdbcUrl);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Creates an empty database and returns its URL. */
+    public String createDatabase(String name) throws SQLException {
+        execute("CREATE DATABASE " + name);
+        return jdbcUrl.substring(0, jdbcUrl.lastIndexOf('/') + 1) + name;
     }
 
     JournalPlace place() {
@@ -232,7 +300,7 @@ public final class DatabaseServer implements AutoCloseable {
         process.onExit().orTimeout(20, TimeUnit.SECONDS).join();
     }
 
-    static void closeIfStarted(@Nullable DatabaseServer server) {
+    public static void closeIfStarted(@Nullable DatabaseServer server) {
         if (server != null) {
             server.close();
         }

@@ -12,7 +12,7 @@ class JournalPlaceTest {
         JournalPlace place =
                 JournalPlace.url("jdbc:mysql://db:3306/jobs?sslMode=trust", "u", "p").orElseThrow();
 
-        assertThat(place.jdbcUrl()).isEqualTo("jdbc:mariadb://db:3306/jobs?sslMode=trust");
+        assertThat(place).hasToString("jdbc:mysql://db:3306/jobs?sslMode=trust");
         assertThat(place.database()).isEqualTo(Database.MYSQL);
     }
 

@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,13 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * The database that the servers of a supplied distribution share: the installed MariaDB, run as a
- * child process on a free loopback port. Its data is removed when it is closed.
+ * The database that the servers of a supplied distribution share: the installed MariaDB, or MySQL
+ * 8, run as a child process on a free loopback port. Its data is removed when it is closed.
  */
 public final class MariaDb implements AutoCloseable {
 
     private static final String USER = "nacos";
+    private static final String MYSQL_HOME = "TEST_MYSQL_HOME";
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final int TAIL_LINES = 20;
 
@@ -59,20 +61,61 @@ public final class MariaDb implements AutoCloseable {
         String smallLog = "--innodb-log-file-size=8M";
         Commands.run(installer, "--no-defaults", data, user, smallLog, "--skip-test-db");
 
+        return serve(workspace, List.of(daemon, "--no-defaults", data, user, smallLog));
+    }
+
+    /** Whether the variable {@value #MYSQL_HOME} names the home of a MySQL 8. */
+    public static boolean hasMysql8() {
+        return Files.isExecutable(mysqld());
+    }
+
+    private static Path mysqld() {
+        return Path.of(System.getenv().getOrDefault(MYSQL_HOME, ""), "bin", "mysqld");
+    }
+
+    /**
+     * Starts an empty MySQL 8 instead, with its default login and TLS.
+     *
+     * @throws IOException unless {@link #hasMysql8}, or if it does not start
+     */
+    public static MariaDb startMysql8() throws IOException {
+        if (!hasMysql8()) {
+            throw new IOException("set " + MYSQL_HOME + " to the folder that holds bin/mysqld");
+        }
+        Workspace workspace = Workspace.open();
+        List<String> common =
+                List.of(
+                        mysqld().toString(),
+                        "--no-defaults",
+                        "--datadir=" + workspace.folder().resolve("data"),
+                        "--user=" + System.getProperty("user.name"),
+                        "--innodb-redo-log-capacity=8M",
+                        "--innodb-flush-method=nosync",
+                        "--innodb-doublewrite=OFF",
+                        "--performance-schema=OFF",
+                        "--skip-log-bin",
+                        "--loose-mysqlx=OFF");
+        Commands.run(
+                Stream.concat(common.stream(), Stream.of("--initialize-insecure"))
+                        .toArray(String[]::new));
+        return serve(workspace, common);
+    }
+
+    private static MariaDb serve(Workspace workspace, List<String> daemon) throws IOException {
+        Path folder = workspace.folder();
         String password = UUID.randomUUID().toString();
         Path init = folder.resolve("init.sql");
         Files.writeString(
                 init,
-                "GRANT ALL ON `nacos%%`.* TO '%s'@'127.0.0.1' IDENTIFIED BY '%s';\n"
-                        .formatted(USER, password));
+                """
+                CREATE USER '%s'@'127.0.0.1' IDENTIFIED BY '%s';
+                GRANT ALL ON `nacos%%`.* TO '%s'@'127.0.0.1';
+                """
+                        .formatted(USER, password, USER));
         int port = freePort();
-        List<String> command =
+        List<String> command = new ArrayList<>(daemon);
+        command.addAll(
                 List.of(
-                        daemon,
-                        "--no-defaults",
-                        data,
-                        user,
-                        smallLog,
                         "--port=" + port,
                         "--bind-address=127.0.0.1",
                         "--skip-name-resolve",
@@ -81,7 +124,7 @@ public final class MariaDb implements AutoCloseable {
                         // relative to the data folder: the path of a socket has a short limit
                         "--socket=socket",
                         "--innodb-flush-log-at-trx-commit=0",
-                        "--init-file=" + init);
+                        "--init-file=" + init));
         Path log = folder.resolve("mariadb.log");
         ServerProcess process =
                 ServerProcess.start(ChildCommand.endingWithThisJvm(command), Map.of(), folder, log);
@@ -89,7 +132,7 @@ public final class MariaDb implements AutoCloseable {
         if (!started.awaitAnswer()) {
             String tail = TextTail.of(log, TAIL_LINES);
             started.close();
-            throw new IOException("MariaDB did not start:\n" + tail);
+            throw new IOException("the database did not start:\n" + tail);
         }
         return started;
     }
@@ -136,24 +179,36 @@ public final class MariaDb implements AutoCloseable {
 
     private Connection connect() throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:mariadb://127.0.0.1:" + port + "/?allowMultiQueries=true", USER, password);
+                "jdbc:mariadb://127.0.0.1:"
+                        + port
+                        + "/?allowMultiQueries=true&allowPublicKeyRetrieval=true",
+                USER,
+                password);
     }
 
-    /** Creates a database unless it exists, and returns the settings by which Nacos uses it. */
-    Map<String, String> create(String name, String schema) throws IOException {
+    /**
+     * Creates a database unless it exists, and returns the settings by which Nacos uses it: {@code
+     * db.url.0}, {@code db.user}, {@code db.password} and others.
+     *
+     * @param name begins with {@code nacos}
+     * @param schema statements to run in it; may be empty
+     */
+    public Map<String, String> create(String name, String schema) throws IOException {
         if (!databases.contains(name)) {
             try (Connection connection = connect();
                     Statement statement = connection.createStatement()) {
                 statement.execute("CREATE DATABASE " + name + " CHARACTER SET utf8");
                 connection.setCatalog(name);
-                statement.execute(schema);
+                if (!schema.isBlank()) {
+                    statement.execute(schema);
+                }
             } catch (SQLException e) {
                 throw new IOException("cannot create the tables of " + name + ": " + e, e);
             }
             databases.add(name);
         }
         String url =
-                "jdbc:mysql://127.0.0.1:%d/%s?characterEncoding=utf8&useSSL=false&serverTimezone=UTC"
+                "jdbc:mysql://127.0.0.1:%d/%s?characterEncoding=utf8&useSSL=false&allowPublicKeyRetrieval=true&serverTimezone=UTC"
                         .formatted(port, name);
         return Map.of(
                 "spring.datasource.platform",
@@ -170,8 +225,15 @@ public final class MariaDb implements AutoCloseable {
                 password);
     }
 
+    /** Connects to a database that exists. A statement may be a whole script. */
+    public Connection connect(String name) throws SQLException {
+        Connection connection = connect();
+        connection.setCatalog(name);
+        return connection;
+    }
+
     /** Runs statements in a database that exists. */
-    void execute(String name, String sql) throws IOException {
+    public void execute(String name, String sql) throws IOException {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             connection.setCatalog(name);
