@@ -12,7 +12,8 @@ public enum CheckReach {
     NONE;
 
     private static final Pattern LOOPBACK_ADDRESS =
-            Pattern.compile("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}|::1|localhost");
+            Pattern.compile(
+                    "127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}|\\[?(::|(0{1,4}:){7})0{0,3}1]?|localhost");
 
     /** Whether an address, as written, is one of the loopback interface; asks no name server. */
     public static boolean isLoopback(String ip) {

@@ -33,22 +33,28 @@ record CheckShare(Map<InstanceKey, CheckTarget> targets, int outOfReach) {
                 continue;
             }
             for (InstanceRecord instance : entry.instances().values()) {
-                if (instance.ephemeral() || !isOwn(duty, instance.key())) {
+                if (instance.ephemeral() || isMarked(instance) || !isOwn(duty, instance.key())) {
                     continue;
                 }
                 HealthChecker checker = checker(entry, instance.key());
                 if (checker instanceof HealthChecker.None) {
                     continue;
                 }
-                if (reach.covers(instance.key().ip())) {
-                    int port = port(entry, instance.key());
-                    targets.put(instance.key(), new CheckTarget(instance.key(), checker, port));
+                CheckTarget target =
+                        new CheckTarget(instance.key(), checker, port(entry, instance.key()));
+                if (reach.covers(target.host())) {
+                    targets.put(instance.key(), target);
                 } else {
                     outOfReach++;
                 }
             }
         }
         return new CheckShare(targets, outOfReach);
+    }
+
+    /** Nacos 1.x does not check a marked instance. The field exists only in its store. */
+    private static boolean isMarked(InstanceRecord instance) {
+        return "true".equals(instance.extras().fields().get("marked"));
     }
 
     /** Whether an instance is this member's to check. */

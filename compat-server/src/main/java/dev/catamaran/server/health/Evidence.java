@@ -2,6 +2,8 @@ package dev.catamaran.server.health;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.decode.PlainText;
+
 /**
  * How one check ended.
  *
@@ -10,6 +12,8 @@ import static java.util.Objects.requireNonNull;
  * @param because what was seen, for the log
  */
 record Evidence(Verdict verdict, long tookMs, String because) {
+
+    private static final int MAX_TEXT = 500;
 
     /** What a check says. */
     enum Verdict {
@@ -25,6 +29,7 @@ record Evidence(Verdict verdict, long tookMs, String because) {
 
     Evidence {
         requireNonNull(verdict, "verdict is null");
-        requireNonNull(because, "because is null");
+        // it quotes what the instance answered, and goes into the log
+        because = PlainText.of(because.substring(0, Math.min(because.length(), MAX_TEXT)));
     }
 }

@@ -121,6 +121,7 @@ public final class HealthChecks implements AutoCloseable {
         LOG.info("health-checks reach={}", reach);
         if (reach != CheckReach.NONE) {
             thread.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+            thread.scheduleWithFixedDelay(probers::closeIdle, 1, 1, TimeUnit.MINUTES);
         }
     }
 

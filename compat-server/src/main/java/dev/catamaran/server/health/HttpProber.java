@@ -5,13 +5,18 @@ import dev.catamaran.server.health.Evidence.Verdict;
 import dev.catamaran.server.member.HttpTrouble;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.apache.hc.client5.http.async.methods.AbstractBinResponseConsumer;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -42,6 +47,7 @@ final class HttpProber implements Prober {
     private static final long WHOLE_MS = 2_000;
 
     private static final int CONNECTIONS = 256;
+    private static final Pattern NOT_ASCII = Pattern.compile("[^!-~]+");
     private static final int OK = 200;
     private static final int FOUND = 302;
     private static final int UNAVAILABLE = 503;
@@ -88,7 +94,7 @@ final class HttpProber implements Prober {
             Future<Integer> call = send(target, wanted, address, answer);
             answer.orTimeout(WHOLE_MS, TimeUnit.MILLISECONDS)
                     .whenComplete((status, failure) -> call.cancel(true));
-        } catch (RuntimeException e) {
+        } catch (MalformedURLException | RuntimeException e) {
             // a path or header that makes no request
             answer.completeExceptionally(e);
         }
@@ -96,9 +102,7 @@ final class HttpProber implements Prober {
                 (status, failure) ->
                         failure == null
                                 ? new Evidence(
-                                        verdict(status, wanted.expectedResponseCode()),
-                                        TcpProber.tookMs(began),
-                                        "http " + status)
+                                        verdict(status), TcpProber.tookMs(began), "http " + status)
                                 : new Evidence(
                                         verdict(failure),
                                         TcpProber.tookMs(began),
@@ -116,9 +120,16 @@ final class HttpProber implements Prober {
             CheckTarget target,
             HealthChecker.Http wanted,
             InetAddress address,
-            CompletableFuture<Integer> answer) {
-        String path = wanted.path().startsWith("/") ? wanted.path() : "/" + wanted.path();
-        HttpHost host = new HttpHost("http", address, target.key().ip(), target.port());
+            CompletableFuture<Integer> answer)
+            throws MalformedURLException {
+        URL url = target.url();
+        String path = escaped(url.getFile().startsWith("/") ? url.getFile() : "/" + url.getFile());
+        HttpHost host =
+                new HttpHost(
+                        url.getProtocol(),
+                        address,
+                        url.getHost().replaceAll("[\\[\\]]", ""),
+                        url.getPort() < 0 ? url.getDefaultPort() : url.getPort());
         AsyncRequestBuilder request = AsyncRequestBuilder.get().setHttpHost(host).setPath(path);
         headers(wanted.headers()).forEach(request::setHeader);
         HttpClientContext context = HttpClientContext.create();
@@ -131,21 +142,34 @@ final class HttpProber implements Prober {
                 host, request.build(), new StatusOnly(answer), null, context, new End(answer));
     }
 
-    /** Real servers go by 200 alone, whatever is expected; busy and moved are no proof of death. */
-    static Verdict verdict(int status, int expected) {
-        if (status == OK || status == expected) {
+    /** Escapes what a request line cannot hold, such as a path in Chinese. */
+    private static String escaped(String path) {
+        return NOT_ASCII
+                .matcher(path)
+                .replaceAll(
+                        found ->
+                                URLEncoder.encode(found.group(), StandardCharsets.UTF_8)
+                                        .replace("+", "%20"));
+    }
+
+    /** Nacos goes by 200 alone, whatever code is expected; busy and moved are no proof of death. */
+    static Verdict verdict(int status) {
+        if (status == OK) {
             return Verdict.GOOD;
         }
         return status == UNAVAILABLE || status == FOUND ? Verdict.BAD : Verdict.DEAD;
     }
 
-    /** Headers as operators write them: {@code name:value|name:value}. */
+    /**
+     * Headers as operators write them: {@code name:value|name:value}. Nacos drops one whose value
+     * is empty or has a colon.
+     */
     static Map<String, String> headers(String text) {
         Map<String, String> headers = new TreeMap<>();
         for (String one : text.split("\\|", -1)) {
-            int colon = one.indexOf(':');
-            if (colon > 0) {
-                headers.put(one.substring(0, colon).strip(), one.substring(colon + 1).strip());
+            String[] parts = one.split(":", 0);
+            if (parts.length == 2 && !parts[0].isBlank()) {
+                headers.put(parts[0].strip(), parts[1].strip());
             }
         }
         return headers;

@@ -12,18 +12,14 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.Objects;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
-import org.mariadb.jdbc.Driver;
 
 /** Logs into a database and runs the cluster's statement. */
 final class MysqlProber implements Prober {
-
-    /** What real servers give a database to accept, and again to answer. */
-    private static final String STEP_MS = "500";
 
     /** With this statement real servers look for the writable one of a replicated database. */
     private static final String IS_READ_ONLY =
@@ -32,6 +28,7 @@ final class MysqlProber implements Prober {
     private static final int MOST_CAUSES = 10;
 
     private final Executor workers;
+    private final MysqlConnections connections = new MysqlConnections();
 
     /** A prober; {@code workers} may block and must refuse when too much waits. */
     MysqlProber(Executor workers) {
@@ -48,18 +45,12 @@ final class MysqlProber implements Prober {
         }
     }
 
-    private static Evidence ask(CheckTarget target, InetAddress address) {
+    private Evidence ask(CheckTarget target, InetAddress address) {
         long began = System.nanoTime();
-        HealthChecker.Mysql wanted = (HealthChecker.Mysql) target.checker();
-        try (Connection connection = connect(target, address, wanted);
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(wanted.cmd())) {
-            if (wanted.cmd().equals(IS_READ_ONLY)
-                    && result.next()
-                    && "ON".equals(result.getString(2))) {
-                return new Evidence(Verdict.BAD, TcpProber.tookMs(began), "mysql: it is read-only");
-            }
-            return new Evidence(Verdict.GOOD, TcpProber.tookMs(began), "mysql answered");
+        try {
+            return isWritable(target, address)
+                    ? new Evidence(Verdict.GOOD, TcpProber.tookMs(began), "mysql answered")
+                    : new Evidence(Verdict.BAD, TcpProber.tookMs(began), "mysql: it is read-only");
         } catch (SQLException e) {
             // the message of a refused login names the user, never the password
             return new Evidence(
@@ -69,35 +60,55 @@ final class MysqlProber implements Prober {
         }
     }
 
+    private boolean isWritable(CheckTarget target, InetAddress address) throws SQLException {
+        Optional<Connection> kept = connections.take(target);
+        if (kept.isPresent()) {
+            try {
+                return query(target, kept.get());
+            } catch (SQLException stale) {
+                // a database that was restarted, or has closed an old connection, is not dead
+                if (timedOut(stale)) {
+                    throw stale;
+                }
+            }
+        }
+        return query(target, MysqlConnections.open(target, address));
+    }
+
+    private boolean query(CheckTarget target, Connection connection) throws SQLException {
+        String sql = ((HealthChecker.Mysql) target.checker()).cmd();
+        boolean readOnly;
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            readOnly =
+                    sql.equals(IS_READ_ONLY) && result.next() && "ON".equals(result.getString(2));
+        } catch (SQLException | RuntimeException failure) {
+            MysqlConnections.discard(connection);
+            throw failure;
+        }
+        connections.keep(target, connection);
+        return !readOnly;
+    }
+
     private static boolean timedOut(SQLException failure) {
-        return Stream.iterate((Throwable) failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+        return causes(failure)
                 .anyMatch(
                         cause ->
                                 cause instanceof SQLTimeoutException
                                         || cause instanceof SocketTimeoutException);
     }
 
-    private static Connection connect(
-            CheckTarget target, InetAddress address, HealthChecker.Mysql wanted)
-            throws SQLException {
-        Properties options = new Properties();
-        options.setProperty("user", wanted.user());
-        options.setProperty("password", wanted.pwd());
-        options.setProperty("connectTimeout", STEP_MS);
-        options.setProperty("socketTimeout", STEP_MS);
-        // whoever registers an instance says where this goes: it must not read files of this host
-        options.setProperty("allowLocalInfile", "false");
-        options.setProperty("allowMultiQueries", "false");
-        // the usual login of MySQL 8 needs the server's key where there is no TLS
-        options.setProperty("allowPublicKeyRetrieval", "true");
-        String host = address.getHostAddress();
-        String url = "jdbc:mariadb://address=(host=" + host + ")(port=" + target.port() + ")/";
-        return requireNonNull(new Driver().connect(url, options), "no connection");
+    static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES);
+    }
+
+    /** Closes the connections that checks no longer use; may block. */
+    void closeIdle() {
+        connections.closeIdle();
     }
 
     @Override
     public void close() {
-        // the workers are their owner's
+        connections.close();
     }
 }

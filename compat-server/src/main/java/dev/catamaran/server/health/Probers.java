@@ -27,7 +27,7 @@ final class Probers implements AutoCloseable {
     private final ThreadPoolExecutor workers;
     private final Prober tcp;
     private final Prober http;
-    private final Prober mysql;
+    private final MysqlProber mysql;
 
     Probers(ThreadFactory threads) {
         this.workers =
@@ -50,7 +50,7 @@ final class Probers implements AutoCloseable {
             return CompletableFuture.completedFuture(
                     new Evidence(Verdict.BAD, 0, target.port() + " is no port"));
         }
-        String ip = target.key().ip();
+        String ip = target.host();
         if (NUMERIC.matcher(ip).matches()) {
             return probeAt(target, ip);
         }
@@ -69,6 +69,15 @@ final class Probers implements AutoCloseable {
         } catch (UnknownHostException e) {
             return CompletableFuture.completedFuture(
                     new Evidence(Verdict.BAD, 0, "unknown host " + ip));
+        }
+    }
+
+    /** Releases what was kept for instances that are no longer checked. Never blocks. */
+    void closeIdle() {
+        try {
+            workers.execute(mysql::closeIdle);
+        } catch (RejectedExecutionException busy) {
+            // the next call does it
         }
     }
 

@@ -135,6 +135,32 @@ class CheckShareTest {
         assertThat(CheckShare.of(alone(entry), RULES, CheckReach.NONE).targets()).isEmpty();
     }
 
+    @Test
+    void aTrialFollowsNoCheckerUrlToAnotherMachine() {
+        ServiceEntry entry =
+                service("s")
+                        .withCluster(
+                                cluster(
+                                        "c",
+                                        new HealthChecker.Http(
+                                                "http://example.invalid/up", "", 200),
+                                        true))
+                        .withInstance(instance("s", "127.0.0.5", "c"));
+
+        assertThat(CheckShare.of(alone(entry), RULES, CheckReach.LOOPBACK).outOfReach()).isOne();
+    }
+
+    @Test
+    void leavesOutWhatNacos1xHasMarked() {
+        ServiceEntry entry =
+                service("s")
+                        .withInstance(
+                                instance("s", "127.0.0.5", "")
+                                        .withExtras(LegacyExtras.NONE.with("marked", "true")));
+
+        assertThat(CheckShare.of(alone(entry), RULES, CheckReach.ALL).targets()).isEmpty();
+    }
+
     private static CheckDuty alone(ServiceEntry entry) {
         return new CheckDuty(
                 Stack.JRAFT,

@@ -13,6 +13,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +47,65 @@ class MysqlProberTest {
             Evidence refused = ask(port, "s3cret", "select 1");
             assertThat(refused.verdict()).isEqualTo(Verdict.DEAD);
             assertThat(refused.because()).contains("check").doesNotContain("s3cret");
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void speaksTlsToAMySql8ThatRequiresItAndKeepsItsConnection() throws Exception {
+        String home = System.getenv("TEST_MYSQL_HOME");
+        assumeTrue(home != null, "TEST_MYSQL_HOME is not set");
+        String daemon = home + "/bin/mysqld";
+        String user = "--user=" + System.getProperty("user.name");
+        String tables = "--datadir=" + data.resolve("tables");
+        Path script =
+                Files.writeString(
+                        data.resolve("init.sql"),
+                        "CREATE USER 'check'@'127.0.0.1' IDENTIFIED BY 'pw';");
+        assertThat(begin(daemon, "--no-defaults", "--initialize-insecure", tables, user).waitFor())
+                .isZero();
+        int port = freePort();
+        Process server =
+                begin(
+                        daemon,
+                        "--no-defaults",
+                        tables,
+                        user,
+                        "--port=" + port,
+                        "--bind-address=127.0.0.1",
+                        "--mysqlx=OFF",
+                        "--socket=" + data.resolve("s"),
+                        "--require-secure-transport=ON",
+                        "--init-file=" + script);
+        try (MysqlProber prober = new MysqlProber(Runnable::run)) {
+            await().atMost(Duration.ofSeconds(120))
+                    .until(() -> ask(port, "pw", READ_ONLY).verdict() == Verdict.GOOD);
+            assertThat(ask(port, "wrong", "select 1").because()).contains("Access denied");
+
+            InstanceKey key = new InstanceKey(ServiceKey.of("", "", "db"), "127.0.0.1", port, "");
+            CheckTarget target =
+                    new CheckTarget(key, new HealthChecker.Mysql("check", "pw", "select 1"), port);
+            assertThat(prober.probe(target, InetAddress.getLoopbackAddress()).get().verdict())
+                    .isEqualTo(Verdict.GOOD);
+            try (Connection other =
+                            MysqlConnections.open(target, InetAddress.getLoopbackAddress());
+                    Statement statement = other.createStatement()) {
+                long kept;
+                try (ResultSet rows =
+                        statement.executeQuery(
+                                "select max(id) from information_schema.processlist where id <>"
+                                        + " connection_id()")) {
+                    assertThat(rows.next()).isTrue();
+                    kept = rows.getLong(1);
+                }
+                assertThat(kept).as("the connection of the first check").isPositive();
+                statement.execute("kill " + kept);
+            }
+            assertThat(prober.probe(target, InetAddress.getLoopbackAddress()).get().verdict())
+                    .as("after the database closed it")
+                    .isEqualTo(Verdict.GOOD);
         } finally {
             server.destroyForcibly().waitFor();
         }

@@ -68,14 +68,29 @@ class ProbersTest {
             int port = server.getAddress().getPort();
             assertThat(verdict(http("/200?full=yes"), "127.0.0.1", port)).isEqualTo(Verdict.GOOD);
             assertThat(verdict(http("204"), "127.0.0.1", port))
-                    .as("expected")
+                    .as("Nacos ignores the expected code")
+                    .isEqualTo(Verdict.DEAD);
+            assertThat(verdict(http("http://127.0.0.1:" + port + "/200?名=a b"), "127.0.0.2", 1))
+                    .as("a whole URL")
                     .isEqualTo(Verdict.GOOD);
+            assertThat(seen.get(2)).isEqualTo("/200?%E5%90%8D=a%20b me");
+            assertThat(verdict(http("file:/200"), "127.0.0.1", port)).isEqualTo(Verdict.BAD);
             assertThat(verdict(http("/503"), "127.0.0.1", port)).isEqualTo(Verdict.BAD);
             assertThat(verdict(http("/404"), "127.0.0.1", port)).isEqualTo(Verdict.DEAD);
             assertThat(seen.get(0)).isEqualTo("/200?full=yes me");
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void dropsTheHeadersThatNacosDrops() {
+        assertThat(HttpProber.headers("A: b|Host:a:80|C:")).containsOnlyKeys("A");
+    }
+
+    @Test
+    void keepsWhatAnInstanceAnsweredOnOneLineOfTheLog() {
+        assertThat(new Evidence(Verdict.DEAD, 0, "no\nINFO forged").because()).hasLineCount(1);
     }
 
     private static HealthChecker http(String path) {
