@@ -93,6 +93,7 @@ class MemberApplication {
         application.setBannerMode(Banner.Mode.OFF);
         application.setLogStartupInfo(false);
         application.setAddCommandLineProperties(false);
+        application.setEnvironment(MemberEnvironment.ofThisProcess());
         application.setDefaultProperties(properties(settings));
         application.addInitializers(
                 context -> {
@@ -100,19 +101,6 @@ class MemberApplication {
                     if (!settings.ignoredKeys().isEmpty()) {
                         LOG.info("nacos-settings-ignored keys={}", settings.ignoredKeys());
                     }
-                    // above the environment, where the official image has these for Nacos
-                    context.getEnvironment()
-                            .getPropertySources()
-                            .addFirst(
-                                    new org.springframework.core.env.MapPropertySource(
-                                            "address",
-                                            Map.of(
-                                                    "server.address",
-                                                    settings.ip(),
-                                                    "server.port",
-                                                    settings.port(),
-                                                    "server.servlet.context-path",
-                                                    "")));
                     GenericApplicationContext beans = (GenericApplicationContext) context;
                     beans.registerBean(ServerSettings.class, () -> settings);
                     beans.registerBean(StartChecks.Outcome.Ready.class, () -> ready);
@@ -135,6 +123,8 @@ class MemberApplication {
         Map<String, Object> properties = new HashMap<>();
         // a member started in a Nacos folder must not take its application.properties for Spring's
         properties.put("spring.config.location", "optional:classpath:/no-application.properties");
+        properties.put("server.address", settings.ip());
+        properties.put("server.port", settings.port());
         properties.put("server.shutdown", "graceful");
         properties.put("spring.lifecycle.timeout-per-shutdown-phase", "3s");
         // keys of a batch of 50 services travel in one URL (spec: legacy-raft 9.3)

@@ -96,7 +96,7 @@ public sealed interface ListChange {
         if (now.sharesGroups() && !next.sharesGroups()) {
             return Optional.of(
                     next.real()
-                            + " would be a real server with groups of its own, beside which this"
+                            + " would be a Nacos server with groups of its own, beside which this"
                             + " member serves nobody; if it runs Catamaran, name it in"
                             + " catamaran.planned on all members and restart them one by one");
         }

@@ -2,6 +2,9 @@ package dev.catamaran.server.member;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +22,11 @@ import java.util.regex.Pattern;
 public record MemberListText(List<String> addresses, List<String> problems) {
 
     /** How an address is to be written. */
-    public static final String FORM = "IP:PORT with a port from 1001 to 64534";
+    public static final String FORM =
+            "IP:PORT with a port from 1001 to 64534 (IPv6 in brackets: [fd00::1]:8848)";
 
-    private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.\\-]{1,253}:(\\d{1,5})");
+    private static final Pattern ADDRESS =
+            Pattern.compile("([0-9A-Za-z.\\-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5})");
 
     /** The raft endpoint stands 1000 below the HTTP port, gRPC 1000 and 1001 above. */
     private static final int LOWEST_PORT = 1001;
@@ -52,10 +57,9 @@ public record MemberListText(List<String> addresses, List<String> problems) {
             int comment = line.indexOf('#');
             String said = comment < 0 ? line : line.substring(0, comment);
             for (String part : said.split(",", -1)) {
-                // some editors put a mark before the first line
-                String address = part.replace("\uFEFF", "").trim();
+                String address = SavedText.strip(part);
                 if (!address.isEmpty()) {
-                    found.add(address.contains(":") ? address : address + ":" + defaultPort);
+                    found.add(withPort(address, Integer.toString(defaultPort)));
                 }
             }
         }
@@ -69,7 +73,14 @@ public record MemberListText(List<String> addresses, List<String> problems) {
         List<String> problems = new ArrayList<>();
         for (String text : texts) {
             if (!isAddress(text)) {
-                problems.add("member '" + shortened(text) + "' in " + origin + " is not " + FORM);
+                problems.add(
+                        "member '"
+                                + shortened(text)
+                                + "' in "
+                                + origin
+                                + " is not "
+                                + FORM
+                                + hint(text));
             } else if (!members.add(text)) {
                 problems.add("member " + text + " stands twice in " + origin);
             }
@@ -82,6 +93,18 @@ public record MemberListText(List<String> addresses, List<String> problems) {
         return new MemberListText(List.copyOf(members), problems);
     }
 
+    /** Names what is wrong with an entry that looks right. */
+    private static String hint(String text) {
+        if (isAddress(text.replace('_', '-'))) {
+            return "; HTTP allows no underscore in a host name, so give the host an alias without";
+        }
+        return text.codePoints()
+                .filter(letter -> letter < ' ' || letter > '~')
+                .mapToObj("; it has the character U+%04X"::formatted)
+                .findFirst()
+                .orElse("");
+    }
+
     private static String shortened(String text) {
         return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }
@@ -89,10 +112,23 @@ public record MemberListText(List<String> addresses, List<String> problems) {
     /** Whether members can know each other by this text. */
     public static boolean isAddress(String text) {
         Matcher matcher = ADDRESS.matcher(text);
-        if (!matcher.matches()) {
+        if (!matcher.matches() || (text.startsWith("[") && !isIpv6(matcher.group(1)))) {
             return false;
         }
-        int port = Integer.parseInt(matcher.group(1));
+        int port = Integer.parseInt(matcher.group(2));
         return port >= LOWEST_PORT && port <= HIGHEST_PORT;
+    }
+
+    private static boolean isIpv6(String bracketed) {
+        try {
+            return new URI("http://" + bracketed).getHost() != null;
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+
+    /** An entry of a member list with a port: its own, or else the given one. */
+    public static String withPort(String entry, String defaultPort) {
+        return entry.contains(":") && !entry.endsWith("]") ? entry : entry + ":" + defaultPort;
     }
 }

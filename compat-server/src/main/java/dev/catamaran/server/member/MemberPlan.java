@@ -68,8 +68,8 @@ public record MemberPlan(
         }
         if (strangers && tls) {
             problems.add(
-                    "catamaran.jraft.tls.keys is set, and real servers of the list speak plain text"
-                            + " only: leave it out on all members until they are gone");
+                    "catamaran.jraft.tls.keys is set, and Nacos servers of the list speak plain"
+                            + " text only: leave it out on all members until they are gone");
         }
         return problems;
     }

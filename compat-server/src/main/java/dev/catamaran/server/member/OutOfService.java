@@ -45,7 +45,7 @@ public final class OutOfService implements Supplier<Optional<String>> {
         Membership now = list.get();
         if (!now.sharesGroups()) {
             return Optional.of(
-                    "the member list names real servers that stay real "
+                    "the member list names Nacos servers that are not to be replaced "
                             + now.real()
                             + "; this member is not in their groups and serves no clients beside"
                             + " them");

@@ -201,7 +201,7 @@ public record RaftPicture(
                 moved
                         ? "the group waits for addresses of the past: stop all members and run"
                                 + " catamaran rebuild plan; never delete data/protocol"
-                        : "start them; those that still run a real 1.x server take part once they"
+                        : "start them; those that still run a Nacos 1.x server take part once they"
                                 + " run Catamaran, and until then nothing needs these groups");
     }
 

@@ -57,7 +57,7 @@ public final class RealClusterLook {
             // whoever takes the last seat finds no real server to ask
             return said.get().belongs().cluster().equals(Belonging.JOINED)
                     ? Optional.empty()
-                    : Optional.of("runs Catamaran, and has not joined real 2.x servers");
+                    : Optional.of("runs Catamaran, and has not joined Nacos 2.x servers");
         }
         Optional<MemberVersion> version =
                 said.flatMap(Report::version).flatMap(MemberVersion::parse);

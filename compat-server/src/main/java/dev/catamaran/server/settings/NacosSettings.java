@@ -3,6 +3,7 @@ package dev.catamaran.server.settings;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.server.auth.AuthSettings;
 import dev.catamaran.server.auth.TokenVerifier;
+import dev.catamaran.server.member.MemberListText;
 import dev.catamaran.server.relay.RelaySettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -90,7 +91,10 @@ final class NacosSettings {
                 ? Optional.empty()
                 : Optional.of(
                         new SettingSources.Raw(
-                                host.orElse("127.0.0.1") + ":" + port.orElse("8848"),
+                                host.map(ip -> ip.matches("[^\\[]*:.*:.*") ? "[" + ip + "]" : ip)
+                                                .orElse("127.0.0.1")
+                                        + ":"
+                                        + port.orElse("8848"),
                                 host.isEmpty()
                                         ? "server.port of the Nacos home"
                                         : "own address and server.port of the Nacos home"));
@@ -139,11 +143,7 @@ final class NacosSettings {
                         list ->
                                 Arrays.stream(list.split("[,\\s]+", -1))
                                         .filter(member -> !member.isEmpty())
-                                        .map(
-                                                member ->
-                                                        member.contains(":")
-                                                                ? member
-                                                                : member + ":" + ownPort)
+                                        .map(member -> MemberListText.withPort(member, ownPort))
                                         .collect(Collectors.joining(",")))
                 .map(
                         list ->

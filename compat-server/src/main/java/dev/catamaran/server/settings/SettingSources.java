@@ -20,9 +20,15 @@ import java.util.regex.Pattern;
  */
 public final class SettingSources {
 
-    /** Variables of the launcher, of the tool, and of a Kubernetes Service named catamaran. */
+    /**
+     * Variables of the launcher and of the tool, and those that Kubernetes sets for each Service
+     * whose name begins with catamaran.
+     */
     private static final Pattern OTHER_VARIABLES =
-            Pattern.compile("CATAMARAN_(JAVA_OPTS|(FROM|TO|JOURNAL|SERVICE|PORT)(_.*)?)");
+            Pattern.compile(
+                    "CATAMARAN_((JAVA|TEST|FROM|TO|JOURNAL|DB|OLD|NEW|SERVICE|PORT)(_.*)?"
+                            + "|(.+_)?(USER|PASSWORD|TOKEN)"
+                            + "|.+_(SERVICE_(HOST|PORT.*)|PORT(_\\d+_.*)?))");
 
     private static final String OUR_KEYS = "catamaran.";
     private static final String OUR_VARIABLES = "CATAMARAN_";
@@ -99,7 +105,8 @@ public final class SettingSources {
         for (Map.Entry<String, String> entry : new TreeMap<>(environment).entrySet()) {
             String variable = entry.getKey();
             if (!variable.startsWith(OUR_VARIABLES)
-                    || OTHER_VARIABLES.matcher(variable).matches()) {
+                    || (SettingKey.ofVariable(variable).isEmpty()
+                            && OTHER_VARIABLES.matcher(variable).matches())) {
                 continue;
             }
             Raw raw = new Raw(entry.getValue(), "environment variable " + variable);

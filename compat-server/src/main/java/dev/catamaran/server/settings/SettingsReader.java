@@ -63,8 +63,20 @@ public final class SettingsReader {
             Map<String, String> set,
             Map<String, String> properties,
             Map<String, String> environment) {
-        return new SettingsReader(SettingSources.gather(commandLine, set, properties, environment))
-                .settings();
+        try {
+            return new SettingsReader(
+                            SettingSources.gather(commandLine, set, properties, environment))
+                    .settings();
+        } catch (java.nio.file.InvalidPathException e) {
+            return new Reading.Unusable(
+                    List.of(
+                            "'"
+                                    + e.getInput()
+                                    + "' cannot be a path here ("
+                                    + e.getReason()
+                                    + "); if it has letters beyond ASCII, set a UTF-8 locale:"
+                                    + " LC_ALL=C.UTF-8"));
+        }
     }
 
     private Reading settings() {
@@ -86,6 +98,13 @@ public final class SettingsReader {
         NacosSettings nacos = gathered.nacos();
         nacos.refuseTls();
         Optional<Identity> identity = identity();
+        if (members.size() > 1
+                && identity.filter(set -> !set.value().matches("[ -~]*")).isPresent()) {
+            problems.add(
+                    SettingKey.IDENTITY_VALUE.key()
+                            + " has characters beyond ASCII, which do not survive an HTTP header;"
+                            + " choose another value on all servers");
+        }
         RelaySettings relay = relay(nacos.contextPath(), members);
         ServerSettings settings =
                 new ServerSettings(
@@ -129,10 +148,10 @@ public final class SettingsReader {
                 && (plan.named().isEmpty() || members.size() == 1)) {
             problems.add(
                     SettingKey.JOIN.key()
-                            + " = 'yes' needs real servers to join: name the members that run"
+                            + " = 'yes' needs Nacos servers to join: name the members that run"
                             + " Catamaran in "
                             + SettingKey.PLANNED.key()
-                            + "; the others of the list are real");
+                            + "; the others of the list are Nacos servers");
         }
         return problems.isEmpty()
                 ? new Reading.Usable(settings)
@@ -338,7 +357,8 @@ public final class SettingsReader {
     }
 
     private List<String> checked(Raw raw, SettingKey key) {
-        List<String> texts = Arrays.stream(raw.value().split(",", -1)).map(String::trim).toList();
+        List<String> texts =
+                Arrays.stream(raw.value().split(",", -1)).map(SavedText::strip).toList();
         return checked(MemberListText.of(texts, key.key() + " (" + raw.origin() + ")"));
     }
 
@@ -401,7 +421,7 @@ public final class SettingsReader {
     }
 
     private String text(SettingKey key) {
-        return gathered.raw(key).map(Raw::value).orElse(key.fallback()).trim();
+        return gathered.raw(key).map(Raw::value).map(SavedText::strip).orElse(key.fallback());
     }
 
     private void bad(SettingKey key, String text) {

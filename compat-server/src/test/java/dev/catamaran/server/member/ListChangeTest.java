@@ -81,7 +81,7 @@ class ListChangeTest {
         MemberPlan named = new MemberPlan(A, Set.of(A, B), false, false, "");
 
         assertThat(refusal(named, lines(A, B, C), A, B))
-                .contains("[" + C + "] would be a real server")
+                .contains("[" + C + "] would be a Nacos server")
                 .contains("catamaran.planned");
         assertThat(taken(named, lines(A, B), A, B, C).sharesGroups()).isTrue();
     }

@@ -47,4 +47,28 @@ class MemberListTextTest {
         assertThat(told.length()).isLessThan(1_000);
         assertThat(told).contains("<p>sorry</p>", "995 more");
     }
+
+    @Test
+    void readsIpv6AddressesAndDropsInvisibleSpaces() {
+        MemberListText read =
+                MemberListText.ofFile("[::1]:8848\u00a0\n\u3000[fd00::2]\n", 8850, "FILE");
+
+        assertThat(read.addresses()).containsExactly("[::1]:8848", "[fd00::2]:8850");
+        assertThat(read.problems()).isEmpty();
+    }
+
+    @Test
+    void namesTheCauseWhereAnEntryLooksRight() {
+        assertThat(
+                        MemberListText.ofFile(
+                                        "nacos_1:8848\na\uff1a8848\n::1:8848\n[1:2]:8848",
+                                        8848,
+                                        "FILE")
+                                .problems())
+                .satisfiesExactly(
+                        problem -> assertThat(problem).contains("underscore"),
+                        problem -> assertThat(problem).contains("U+FF1A"),
+                        problem -> assertThat(problem).contains("IPv6 in brackets"),
+                        problem -> assertThat(problem).contains("[1:2]"));
+    }
 }

@@ -42,6 +42,9 @@ class OutOfServiceTest {
         Membership beside = new Membership(A, List.of(A, B), List.of(A), false, "");
 
         assertThat(new OutOfService(() -> beside, List::of).get().orElseThrow())
-                .startsWith("the member list names real servers that stay real [" + B + "]");
+                .startsWith(
+                        "the member list names Nacos servers that are not to be replaced ["
+                                + B
+                                + "]");
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,35 @@ class SettingsReaderTest {
         assertThat(settings.self()).isEqualTo("127.0.0.1:8848");
         assertThat(settings.members()).containsExactly("127.0.0.1:8848");
         assertThat(settings.writeHold()).isEqualTo(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void startsBesideTheVariablesOfTheToolAndOfKubernetes() {
+        for (String name :
+                List.of(
+                        "DB_USER",
+                        "OLD_PASSWORD",
+                        "PASSWORD",
+                        "PORT",
+                        "SERVICE_HOST",
+                        "HEADLESS_SERVICE_PORT_HTTP",
+                        "0_PORT_8848_TCP_ADDR")) {
+            environment.put("CATAMARAN_" + name, "x");
+        }
+
+        assertThat(usable().self()).isEqualTo("127.0.0.1:8848");
+    }
+
+    @Test
+    void readsAnIpv6AddressAndAListInUtf16() throws IOException {
+        conf("application.properties", "nacos.inetutils.ip-address=::1\n");
+        Files.writeString(
+                home.resolve("conf/cluster.conf"),
+                "[::1]\r\n[::1]:8858\r\n",
+                StandardCharsets.UTF_16);
+
+        assertThat(usable().self()).isEqualTo("[::1]:8848");
+        assertThat(usable().members()).containsExactly("[::1]:8848", "[::1]:8858");
     }
 
     /** It elected itself, and won over the others with what it did alone. */

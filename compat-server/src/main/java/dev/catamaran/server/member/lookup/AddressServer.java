@@ -81,7 +81,8 @@ public final class AddressServer implements AutoCloseable {
     /** Where it listens, {@code ip:port}. */
     public String address() {
         InetSocketAddress at = http.getAddress();
-        return at.getAddress().getHostAddress() + ":" + at.getPort();
+        String ip = at.getAddress().getHostAddress();
+        return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + at.getPort();
     }
 
     private void answer(HttpExchange exchange) throws IOException {

@@ -2,6 +2,7 @@ package dev.catamaran.server.member.lookup;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
@@ -63,7 +64,7 @@ public final class AddressServerList implements ListSource {
         if (answer.status() != OK) {
             throw new IOException("it answers with status " + answer.status());
         }
-        return answer.text();
+        return SavedText.decode(answer.body());
     }
 
     @Override

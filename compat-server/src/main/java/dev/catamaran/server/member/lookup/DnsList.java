@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.ListSource;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,9 +69,27 @@ public final class DnsList implements ListSource {
 
     private List<String> hosts() throws IOException {
         String port = self.substring(self.lastIndexOf(':'));
-        return Arrays.stream(InetAddress.getAllByName(name))
-                .map(address -> address.getHostAddress() + port)
-                .toList();
+        boolean ipv6 = self.startsWith("[");
+        InetAddress own =
+                ipv6 ? InetAddress.getByName(self.substring(0, self.lastIndexOf(':'))) : null;
+        // a name with both kinds of address would list each member twice
+        List<String> found =
+                Arrays.stream(InetAddress.getAllByName(name))
+                        .filter(address -> (address instanceof Inet6Address) == ipv6)
+                        .map(
+                                address ->
+                                        ipv6
+                                                ? "[" + address.getHostAddress() + "]" + port
+                                                : address.getHostAddress() + port)
+                        .toList();
+        if (own != null && !self.equals("[" + own.getHostAddress() + "]" + port)) {
+            throw new IOException(
+                    "members that are found by DNS write IPv6 addresses in full; give --address ["
+                            + own.getHostAddress()
+                            + "]"
+                            + port);
+        }
+        return found;
     }
 
     /** The name can only be one of DNS, whose answers are texts: no object is made from any. */

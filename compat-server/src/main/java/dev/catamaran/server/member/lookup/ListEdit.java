@@ -1,5 +1,6 @@
 package dev.catamaran.server.member.lookup;
 
+import dev.catamaran.registry.settings.SavedText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +34,7 @@ record ListEdit(int defaultPort) {
         int comment = line.indexOf('#');
         String said = comment < 0 ? line : line.substring(0, comment);
         List<String> parts = new ArrayList<>(List.of(said.split(",", -1)));
-        if (!parts.removeIf(part -> names(part.replace("\uFEFF", "").trim(), member))) {
+        if (!parts.removeIf(part -> names(SavedText.strip(part), member))) {
             return line;
         }
         String rest = String.join(",", parts).strip();

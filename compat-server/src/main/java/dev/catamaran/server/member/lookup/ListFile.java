@@ -2,16 +2,17 @@ package dev.catamaran.server.member.lookup;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.server.member.ListSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -37,12 +38,16 @@ public record ListFile(Path file, int defaultPort) implements ListSource {
 
     @Override
     public String read() throws IOException {
+        return SavedText.decode(bytes());
+    }
+
+    private byte[] bytes() throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new IOException("longer than " + MAX_BYTES + " bytes");
             }
-            return new String(bytes, StandardCharsets.UTF_8);
+            return bytes;
         }
     }
 
@@ -63,13 +68,15 @@ public record ListFile(Path file, int defaultPort) implements ListSource {
      */
     @Override
     public void edit(String member, boolean comes) throws IOException {
-        String before = read();
+        byte[] before = bytes();
         ListEdit edit = new ListEdit(defaultPort);
-        String after = comes ? edit.with(before, member) : edit.without(before, member);
-        if (after.equals(before)) {
+        byte[] bytes =
+                SavedText.rewrite(
+                        before,
+                        text -> comes ? edit.with(text, member) : edit.without(text, member));
+        if (Arrays.equals(bytes, before)) {
             return;
         }
-        byte[] bytes = after.getBytes(StandardCharsets.UTF_8);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             ByteBuffer left = ByteBuffer.wrap(bytes);
             while (left.hasRemaining()) {

@@ -70,7 +70,7 @@ record Electorate(List<String> listed, List<String> planned, boolean isFinal, Se
         if (message instanceof WriteRequest write) {
             return isFinal || WriteMetadata.isSigned(write)
                     ? Optional.empty()
-                    : Optional.of("no member of ours has signed it");
+                    : Optional.of("no Catamaran member has signed it");
         }
         if (message instanceof CarriedWrites carried) {
             return carried.getWritesList().stream()

@@ -20,6 +20,7 @@ final class GroupOptions {
     static NodeOptions of(JRaftSettings settings, Path directory, Configuration first) {
         NodeOptions options = new NodeOptions();
         options.setInitialConf(first);
+        options.setServiceFactory(new Ipv6Snapshots());
         options.setElectionTimeoutMs(settings.electionTimeoutMs());
         options.setLogUri(directory.resolve("log").toString());
         options.setRaftMetaUri(directory.resolve("meta-data").toString());

@@ -136,7 +136,7 @@ final class KeyValuesState implements RegistryGroupState {
     @Override
     public Optional<String> noSnapshot() {
         return besideReal
-                ? Optional.of("real servers hold more than what went through this group")
+                ? Optional.of("Nacos servers hold more than what went through this group")
                 : Optional.empty();
     }
 

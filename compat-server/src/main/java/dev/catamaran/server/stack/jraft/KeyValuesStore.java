@@ -40,7 +40,7 @@ final class KeyValuesStore implements StoreOf14 {
     public CompletableFuture<WriteResult> write(
             String key, Optional<String> value, WriteOrigin origin) {
         if (leader().isEmpty()) {
-            return done(new WriteResult.NotNow("no real server leads " + group.name()));
+            return done(new WriteResult.NotNow("no Nacos server leads " + group.name()));
         }
         Decoded<LegacyKey> legal = LegacyKey.parse(key);
         if (legal instanceof Decoded.Refused<LegacyKey> refused) {

@@ -53,7 +53,7 @@ final class MemberChannels extends ManagedChannelProvider {
 
     @Override
     protected ManagedChannelBuilder<?> builderForAddress(String host, int port) {
-        return channel(NettyChannelBuilder.forAddress(host, port));
+        return channel(NettyChannelBuilder.forAddress(Ipv6Snapshots.resolve(host), port));
     }
 
     @Override

@@ -57,7 +57,7 @@ final class MemberRpcClient extends GrpcClient {
             if (silent.add(peer)) {
                 LOG.info(
                         "raft-port-silent peer={} because=\"{}\" advice=nothing while that server"
-                                + " is down, or a real 1.x server without one",
+                                + " is down, or a Nacos 1.x server without one",
                         peer,
                         e.getMessage());
             }

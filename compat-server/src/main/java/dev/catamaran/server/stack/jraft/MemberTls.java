@@ -2,6 +2,7 @@ package dev.catamaran.server.stack.jraft;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -9,7 +10,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -40,7 +40,8 @@ record MemberTls(SslContext server, SslContext client) {
      */
     static MemberTls load(RaftAccess.KeyFile file) throws IOException {
         try {
-            List<String> lines = Files.readAllLines(file.password(), StandardCharsets.UTF_8);
+            List<String> lines =
+                    SavedText.decode(Files.readAllBytes(file.password())).lines().toList();
             char[] password = (lines.isEmpty() ? "" : lines.get(0)).toCharArray();
             KeyStore store = KeyStore.getInstance("PKCS12");
             try (InputStream in = Files.newInputStream(file.keys())) {

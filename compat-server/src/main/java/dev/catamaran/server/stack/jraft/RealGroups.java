@@ -97,7 +97,7 @@ public final class RealGroups {
                                 + " ends within an entry ("
                                 + torn.get()
                                 + "): the home was copied while its server ran, or the power went"
-                                + " off. Copy it again, or start the real server on it once, and"
+                                + " off. Copy it again, or start the Nacos server on it once, and"
                                 + " stop it");
             }
         }
