@@ -1,5 +1,7 @@
 package dev.catamaran.server.boot;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.OutOfService;
@@ -15,6 +17,7 @@ import dev.catamaran.server.web.BodyLimitFilter;
 import dev.catamaran.server.web.ContextPathFilter;
 import dev.catamaran.server.web.MemberFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
+import dev.catamaran.server.web.PlainErrorValve;
 import dev.catamaran.server.web.TrafficFilter;
 import dev.catamaran.server.web.cluster.StackTables;
 import dev.catamaran.server.web.internal.UndecidedRulesFilter;
@@ -30,6 +33,7 @@ import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 
@@ -122,6 +126,18 @@ class WebBeans {
         return factory ->
                 factory.addConnectorCustomizers(
                         connector -> connector.setParseBodyMethods("POST,PUT,DELETE,PATCH"));
+    }
+
+    /** The last valve added reports first, and Spring adds one that writes HTML. */
+    @Bean
+    @Order(Ordered.LOWEST_PRECEDENCE)
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> plainErrors() {
+        return factory ->
+                factory.addContextCustomizers(
+                        context ->
+                                requireNonNull(context.getParent())
+                                        .getPipeline()
+                                        .addValve(new PlainErrorValve()));
     }
 
     @Bean

@@ -8,8 +8,11 @@ import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.naming.PersistentRegistry;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +48,21 @@ public final class ClientDirectory {
                 .forEach(one -> ids.add(one.client()));
         subscriptions().forEach(one -> ids.add(one.client()));
         return ids;
+    }
+
+    /** How many clients of each version hold a connection or a UDP subscription at this member. */
+    public SortedMap<String, Long> countByVersion() {
+        Stream<Subscriber> polling =
+                push.subscriptions(any -> true).stream()
+                        .map(Subscription::subscriber)
+                        .filter(client -> client.port() != 0)
+                        .distinct();
+        return Stream.concat(connections.all().stream().map(ClientConnection::client), polling)
+                .collect(
+                        Collectors.groupingBy(
+                                client -> client.agent().isEmpty() ? "unknown" : client.agent(),
+                                TreeMap::new,
+                                Collectors.counting()));
     }
 
     public static boolean isPersistent(String client) {

@@ -3,6 +3,9 @@ package dev.catamaran.server.mirror;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.convert.Loss;
+import dev.catamaran.registry.convert.LossRule;
+import dev.catamaran.registry.convert.RecordLimits;
 import dev.catamaran.registry.records.NameRules;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,10 +48,12 @@ final class Copier {
     private final long deadlineNanos;
     private final Pace pace = new Pace();
     private final Set<ServiceKey> failed = new ConcurrentSkipListSet<>();
+    private final Map<ServiceKey, String> refused = new ConcurrentHashMap<>();
     private final Set<ServiceKey> left = new LinkedHashSet<>();
     private final AtomicReference<String> problem = new AtomicReference<>("");
     private final AtomicLong done = new AtomicLong();
     private volatile boolean late;
+    private boolean skipped;
 
     /**
      * A copier.
@@ -100,7 +106,10 @@ final class Copier {
         Map<ServiceKey, List<RegistryCommand>> byService = new LinkedHashMap<>();
         for (RegistryCommand command : commands) {
             if (isBeyondTarget(command)) {
-                problem.set(command.service() + " has an instance whose port is none");
+                problem.set(
+                        command.service()
+                                + " has a record with an illegal port, or one that is too large");
+                skipped = true;
                 continue;
             }
             byService.computeIfAbsent(command.service(), key -> new ArrayList<>()).add(command);
@@ -114,8 +123,28 @@ final class Copier {
      */
     private boolean isBeyondTarget(RegistryCommand command) {
         return target.stack() == Stack.JRAFT
-                && command instanceof RegistryCommand.PutInstance put
-                && !NameRules.isPort(put.record().key().port());
+                && ((command instanceof RegistryCommand.PutInstance put
+                                && !NameRules.isPort(put.record().key().port()))
+                        || !RecordLimits.fitsIn2x(command));
+    }
+
+    /** Whether something was not copied that another try would not copy either. */
+    boolean metObstacle() {
+        return skipped || !refused.isEmpty();
+    }
+
+    /** The services of which the target has refused a record for good, with its reason. */
+    List<Loss> refusals() {
+        return refused.entrySet().stream()
+                .map(
+                        one ->
+                                LossRule.REFUSED.of(
+                                        one.getKey().text(),
+                                        "the "
+                                                + target.stack()
+                                                + " stack refuses it: "
+                                                + one.getValue()))
+                .toList();
     }
 
     SortedSet<ServiceKey> failed() {
@@ -124,6 +153,11 @@ final class Copier {
 
     /** Whether all was copied. */
     boolean whole() {
+        return settled() && refused.isEmpty();
+    }
+
+    /** Whether all was copied that the target will ever take. */
+    boolean settled() {
         return !late && failed.isEmpty() && left.isEmpty();
     }
 
@@ -210,6 +244,11 @@ final class Copier {
             return true;
         }
         problem.set(key + ": " + (failure == null ? result : failure));
+        if (result instanceof WriteResult.Rejected rejected) {
+            // another try would not help, and would hold back everything else
+            refused.putIfAbsent(key, rejected.because());
+            return true;
+        }
         return false;
     }
 

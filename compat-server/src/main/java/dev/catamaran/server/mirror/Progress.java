@@ -3,12 +3,14 @@ package dev.catamaran.server.mirror;
 import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.stack.Checkpoint;
 import dev.catamaran.server.stack.RegistryStack.Copy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +20,9 @@ final class Progress {
     private static final Logger LOG = LoggerFactory.getLogger(Mirror.class);
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 
+    /** Shortest time between two full passes that only bring the findings up to date. */
+    private static final Duration RECHECK = Duration.ofSeconds(5);
+
     Optional<Assignment> assignment = Optional.empty();
     boolean complete;
 
@@ -26,6 +31,9 @@ final class Progress {
 
     /** Whether the phase has changed since the last full pass. */
     boolean moved;
+
+    /** Whether a record that blocks was written or mended since the last full pass. */
+    boolean findingsOutdated;
 
     long fullPassNanos;
 
@@ -62,9 +70,21 @@ final class Progress {
     boolean wantsPass(long nowNanos, MirrorSettings settings, Copy source, Copy target) {
         return !complete
                 || moved
+                || (findingsOutdated && nowNanos - fullPassNanos > RECHECK.toNanos())
                 || (partial && source.complete() && target.complete())
                 || source.loads() + target.loads() != loads
                 || nowNanos - fullPassNanos > settings.fullPassInterval().toNanos();
+    }
+
+    /** Whether a blocking finding is about one of these services. */
+    boolean blocks(Set<ServiceKey> services) {
+        return findings.stream()
+                .takeWhile(Loss::blocking)
+                .anyMatch(found -> services.stream().anyMatch(key -> isAbout(found, key.text())));
+    }
+
+    static boolean isAbout(Loss finding, String service) {
+        return finding.key().equals(service) || finding.key().startsWith(service + "/");
     }
 
     /** A full pass has ended, and this is what it came to. */
@@ -72,6 +92,7 @@ final class Progress {
             ReconcilePlan<RegistryCommand> plan, Checkpoint reached, long nowNanos, long wallMs) {
         boolean all = !partial && plan.held() == 0 && findings.stream().noneMatch(Loss::blocking);
         moved = false;
+        findingsOutdated = false;
         lastPass =
                 PassReport.of(
                         plan,

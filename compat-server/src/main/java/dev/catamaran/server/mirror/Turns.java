@@ -3,6 +3,8 @@ package dev.catamaran.server.mirror;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.convert.Loss;
+import dev.catamaran.registry.convert.LossReport;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.ReconcilePlan;
 import dev.catamaran.registry.records.RegistryCommand;
@@ -14,6 +16,7 @@ import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.time.Failpoint;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +113,7 @@ final class Turns {
         if (!copier.whole()) {
             copied.forget();
         }
+        progress.findingsOutdated |= copier.metObstacle() || progress.blocks(taken.keySet());
         clockwork.reach(Failpoint.TAIL_COPIED);
         settle(copier, taken);
     }
@@ -149,7 +153,7 @@ final class Turns {
         Copier copier = new Copier(stack(now.to()), now, COPY, waits);
         copier.copy(tail.map(Tail::commands).orElse(List.of()));
         settle(copier, taken);
-        return copier.whole() ? Optional.of(source) : Optional.empty();
+        return copier.settled() ? Optional.of(source) : Optional.empty();
     }
 
     private void settle(Copier copier, Map<ServiceKey, Long> taken) {
@@ -215,12 +219,33 @@ final class Turns {
         quarantine.passed();
         progress.loads = source.loads() + target.loads();
         progress.partial = !source.complete() || !target.complete();
-        progress.findings = progress.unbalanced.findings(stack(now.from()), source.table());
+        progress.findings = findings(now, source, copier);
         Checkpoint reached =
                 new Checkpoint(now.epoch(), from.groups(), source.table().digest().hex());
         progress.passed(plan, reached, clockwork.nanoTime(), clockwork.wallMs());
         clockwork.reach(Failpoint.PASS_ENDED);
         progress.tell(now, plan, clockwork.nanoTime() - startedNanos);
+    }
+
+    private List<Loss> findings(Assignment now, Copy source, Copier copier) {
+        List<Loss> findings =
+                new ArrayList<>(progress.unbalanced.findings(stack(now.from()), source.table()));
+        List<Loss> explained = findings.stream().filter(Loss::blocking).toList();
+        copier.refusals().stream()
+                .filter(
+                        refusal ->
+                                explained.stream()
+                                        .noneMatch(known -> Progress.isAbout(known, refusal.key())))
+                .forEach(findings::add);
+        stack(now.to())
+                .unreadable()
+                .forEach(
+                        one ->
+                                findings.add(
+                                        one.withAdvice(
+                                                "the primary is whole: resync this service, which"
+                                                        + " overwrites the copy")));
+        return new LossReport(findings).losses();
     }
 
     private void pause(String what, String because) {

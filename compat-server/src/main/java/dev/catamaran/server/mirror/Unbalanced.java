@@ -30,6 +30,7 @@ public final class Unbalanced {
             all.add(losses);
         }
         known = now;
+        all.add(new LossReport(from.unreadable()));
         return LossReport.of(all).plus(from.leftBehind()).losses();
     }
 

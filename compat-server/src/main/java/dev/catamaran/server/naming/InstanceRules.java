@@ -1,10 +1,13 @@
 package dev.catamaran.server.naming;
 
+import dev.catamaran.registry.convert.RecordLimits;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.NameRules;
 import dev.catamaran.registry.records.ServiceKey;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Which instances and names a client may register. Reads and removals take any name. */
 public final class InstanceRules {
@@ -14,6 +17,7 @@ public final class InstanceRules {
     private static final double MIN_POSITIVE_WEIGHT = 0.01;
 
     private static final int MAX_IP = 128;
+    private static final int MAX_STORED_NAME = 512;
     private static final Pattern IP = Pattern.compile("[!-~]+");
     private static final Pattern CLUSTER = Pattern.compile("[0-9a-zA-Z_-]{1,128}");
 
@@ -33,7 +37,7 @@ public final class InstanceRules {
     public static void checkEphemeral(ServiceKey key, Generation generation) {
         if (key.namespace().contains(ServiceKey.NAMESPACE_SEPARATOR)
                 || key.namespace().contains(",")) {
-            throw BadRequest.illegal("forbidden namespace: " + key.namespace());
+            throw BadRequest.illegal("forbidden namespace: " + key.namespace() + " (namespaceId)");
         }
         checkName(key, generation);
     }
@@ -47,9 +51,16 @@ public final class InstanceRules {
     public static void checkStored(ServiceKey key, Generation generation) {
         if (!STORED_NAMESPACE.matcher(key.namespace()).matches()
                 || key.namespace().contains("..")) {
-            throw BadRequest.illegal("forbidden namespace: " + key.namespace());
+            throw BadRequest.illegal("forbidden namespace: " + key.namespace() + " (namespaceId)");
         }
         checkName(key, generation);
+        if (Stream.of(key.namespace(), key.group(), key.name())
+                .anyMatch(part -> part.length() > MAX_STORED_NAME)) {
+            throw BadRequest.illegal(
+                    "Param 'namespaceId', 'groupName' or 'serviceName' has more than "
+                            + MAX_STORED_NAME
+                            + " characters");
+        }
         String complaint = generation == Generation.V1 ? NameRules.legacyComplaint(key) : "";
         if (!complaint.isEmpty()) {
             throw BadRequest.illegal(
@@ -63,7 +74,7 @@ public final class InstanceRules {
         if (generation == Generation.V1 && !V1_NAME.matcher(key.grouped()).matches()) {
             String wrong =
                     V1_NAME.matcher(key.group()).matches()
-                            ? key.name()
+                            ? key.name() + " (serviceName)"
                             : key.group() + " (groupName)";
             throw BadRequest.illegal(
                     "dom name can only have these characters: 0-9a-zA-Z-._:, current: " + wrong);
@@ -79,21 +90,14 @@ public final class InstanceRules {
     }
 
     /**
-     * The key of an instance. The port may be any number, so that whatever a Nacos 1.x server
-     * stored can be read and removed.
-     *
-     * @throws BadRequest if the address or the cluster name is illegal
+     * The key of an instance. Address, port and cluster may be anything, so that whatever a Nacos
+     * server stored can be read and removed.
      */
     public static InstanceKey key(ServiceKey service, String ip, int port, String cluster) {
-        if (ip.length() > MAX_IP || !IP.matcher(ip).matches()) {
-            throw BadRequest.illegal(
-                    "instance format invalid: Param 'ip' must be an address or a host name of at"
-                            + " most "
-                            + MAX_IP
-                            + " characters");
-        }
+        checkText(ip, "ip");
+        checkText(cluster, "clusterName");
         return new InstanceKey(
-                service, ip, port, cluster.isBlank() ? cluster : checkCluster(cluster));
+                service, Params.bounded("ip", ip), port, Params.bounded("clusterName", cluster));
     }
 
     public static String checkCluster(String name) {
@@ -109,9 +113,18 @@ public final class InstanceRules {
     /**
      * An instance as it is stored.
      *
-     * @throws BadRequest if its port, weight or metadata is illegal
+     * @throws BadRequest if its address, cluster, weight or metadata is illegal
      */
     public static InstanceRecord checked(InstanceRecord instance) {
+        String ip = instance.key().ip();
+        if (ip.length() > MAX_IP || !IP.matcher(ip).matches()) {
+            throw BadRequest.illegal(
+                    "instance format invalid: Param 'ip' must be an address or a host name of at"
+                            + " most "
+                            + MAX_IP
+                            + " characters");
+        }
+        checkCluster(instance.key().cluster());
         if (!NameRules.isPort(instance.key().port())) {
             throw BadRequest.illegal("port out of range 0-65535: " + instance.key().port());
         }
@@ -122,12 +135,7 @@ public final class InstanceRules {
                     "instance format invalid: The weights range from 0 to 10000");
         }
         checkText(instance.instanceId(), "instanceId");
-        instance.metadata()
-                .forEach(
-                        (name, value) -> {
-                            checkText(name, "metadata");
-                            checkText(value, "metadata");
-                        });
+        refuse(RecordLimits.metadata(instance.metadata()));
         return weight > 0 && weight < MIN_POSITIVE_WEIGHT
                 ? new InstanceRecord(
                         instance.key(),
@@ -141,14 +149,13 @@ public final class InstanceRules {
                 : instance;
     }
 
-    /** Half a surrogate pair cannot be written as UTF-8, so servers would hold different texts. */
     private static void checkText(String text, String field) {
-        for (int i = 0; i < text.length(); ) {
-            int point = text.codePointAt(i);
-            if (Character.getType(point) == Character.SURROGATE) {
-                throw BadRequest.illegal("Param '" + field + "' contains half of a surrogate pair");
-            }
-            i += Character.charCount(point);
+        refuse(RecordLimits.text(field, text));
+    }
+
+    static void refuse(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            throw BadRequest.illegal(refusal.get());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.server.naming;
 
+import dev.catamaran.registry.convert.RecordLimits;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -14,6 +15,7 @@ import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.LeaseTimeouts;
 import dev.catamaran.server.lease.distro.OwnerForwarder;
 import dev.catamaran.server.stack.WriteResult;
+import dev.catamaran.server.write.ReadView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,6 +201,7 @@ public final class NamingService {
     public CompletableFuture<WriteResult> update(InstanceRecord instance) {
         if (!instance.ephemeral()) {
             checkStored(instance.service());
+            checkFits(new RegistryCommand.PutInstance(instance));
             return registry.update(instance);
         }
         return leases.call(table -> table.instance(instance.key())).isEmpty()
@@ -257,6 +260,7 @@ public final class NamingService {
         if (!removes || generation() == Generation.V1) {
             checkStored(command.service());
         }
+        checkFits(command);
         return registry.write(command);
     }
 
@@ -295,5 +299,20 @@ public final class NamingService {
 
     private void checkStored(ServiceKey key) {
         InstanceRules.checkStored(key, registry.isFinal() ? Generation.V2 : Generation.V1);
+    }
+
+    /** Refuses what either stack could not hold, whichever is the primary now. */
+    private void checkFits(RegistryCommand command) {
+        InstanceRules.refuse(RecordLimits.refusal(command, !registry.isFinal()));
+        try {
+            InstanceRules.refuse(
+                    ServiceLimits.refusal(
+                            registry.table().entry(command.service()),
+                            command,
+                            !registry.isFinal() && generation() == Generation.V2));
+        } catch (ReadView.NotLoaded early) {
+            // the write waits for a leader; if its service outgrows the other stack, status names
+            // it
+        }
     }
 }

@@ -2,10 +2,12 @@ package dev.catamaran.server.ops;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.server.transition.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who calls. The name is proved by a login, or else what the caller says of itself. The address is
@@ -33,7 +35,9 @@ public final class Callers {
             return new Caller(name(proved), true, requireNonNull(request.getRemoteAddr()));
         }
         return new Caller(
-                name(request.getHeader(HEADER)), false, requireNonNull(request.getRemoteAddr()));
+                name(decoded(request.getHeader(HEADER))),
+                false,
+                requireNonNull(request.getRemoteAddr()));
     }
 
     /** The caller of whom another member tells; only members reach what asks this. */
@@ -68,11 +72,19 @@ public final class Callers {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static String name(@org.jspecify.annotations.Nullable String given) {
+    /** Tomcat reads a header as Latin-1, while terminals send UTF-8, or GBK on Chinese Windows. */
+    private static @Nullable String decoded(@Nullable String header) {
+        return header == null
+                ? null
+                : SavedText.decode(header.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static String name(@Nullable String given) {
         if (given == null) {
             return "";
         }
-        String text = given.strip().replaceAll("\\p{Cntrl}", "?");
-        return text.length() <= LONGEST_NAME ? text : text.substring(0, LONGEST_NAME);
+        String text = given.strip();
+        return text.substring(0, Math.min(text.length(), LONGEST_NAME))
+                .replaceAll("[\\p{Cc}\\p{Cs}]", "?");
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.server.ops;
 
 import dev.catamaran.judgement.Order;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.decode.PlainText;
 import java.util.Arrays;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
@@ -118,14 +119,17 @@ public final class OrderJson {
             throw new IllegalArgumentException("'" + name + "' is not a text");
         }
         String text = value.asString("");
-        if (text.length() > LONGEST_TEXT || text.chars().anyMatch(Character::isISOControl)) {
+        if (text.length() > LONGEST_TEXT
+                || text.chars().anyMatch(Character::isISOControl)
+                || !PlainText.isWellFormed(text)) {
             // it stands in logs and on terminals, where it must not pass for lines of others
             throw new IllegalArgumentException(
                     "'"
                             + name
                             + "' is longer than "
                             + LONGEST_TEXT
-                            + " characters or has control characters in it");
+                            + " characters or has control characters or half a surrogate pair in"
+                            + " it");
         }
         return text;
     }

@@ -235,7 +235,7 @@ public final class Preflight {
                 "it keeps the configurations, users and namespaces of the cluster in its own files,"
                         + " with "
                         + group.voters().get(member),
-                "members of ours keep none of them: with every real server that is replaced one"
+                "Catamaran members keep none of them: with every Nacos server that is replaced one"
                         + " voter less is left, and without a majority nobody reads or writes a"
                         + " configuration",
                 "move them to an external database before a server is replaced");
@@ -315,7 +315,7 @@ public final class Preflight {
                         + forgetful
                         + " that has not heard it either takes it for a 1.x server and prints"
                         + " 'Downgrade to 1.X'",
-                "start a member first, and write it into the lists of real servers when it"
+                "start a member first, and write it into the lists of Nacos servers when it"
                         + " answers; if it stands there already, start it now");
     }
 
@@ -328,7 +328,7 @@ public final class Preflight {
                         + forgetful
                         + " that is restarted now takes it for a 1.x server and prints 'Downgrade"
                         + " to 1.X'",
-                "restart no real server before this member answers again");
+                "restart no Nacos server before this member answers again");
     }
 
     private static Finding restart(MemberInfo member) {

@@ -54,6 +54,7 @@ public final class StatusReport implements Readiness {
     private final ReadView reads;
     private final WriteService writes;
     private final LeaseService leases;
+    private final RecordProblems recordProblems;
 
     /**
      * A report; reads published values only and never waits.
@@ -92,6 +93,7 @@ public final class StatusReport implements Readiness {
         this.watch = requireNonNull(watch, "watch is null");
         this.group = requireNonNull(group, "group is null");
         this.stacks = Map.copyOf(stacks);
+        this.recordProblems = new RecordProblems(this.stacks);
         this.trail = requireNonNull(trail, "trail is null");
         this.mirror = requireNonNull(mirror, "mirror is null");
         this.reads = requireNonNull(reads, "reads is null");
@@ -185,6 +187,7 @@ public final class StatusReport implements Readiness {
             addStack(id, leaders, tables);
         }
         node.set("mirror", mirrorPart);
+        node.set("recordProblems", recordProblems.json(view, mirrorPart.path("findings")));
         ObjectNode digests = node.putObject("digests");
         String legacy = stack(Stack.LEGACY).table().digest().hex();
         String jraft = stack(Stack.JRAFT).table().digest().hex();

@@ -214,7 +214,7 @@ public sealed interface ScalePlan {
             return Optional.of(
                     refuse(
                             "real-servers-listed",
-                            "the list names real servers, whose lists nobody else writes: "
+                            "the list names Nacos servers, whose lists nobody else writes: "
                                     + scene.real().stream().sorted().toList(),
                             "change the lists by hand in the order of"
                                     + " docs/runbooks/scale-out-in.md"));

@@ -3,6 +3,7 @@ package dev.catamaran.server.stack;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.convert.LossReport;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -10,6 +11,7 @@ import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -113,6 +115,11 @@ public interface RegistryStack {
      */
     default LossReport leftBehind() {
         return LossReport.NONE;
+    }
+
+    /** The records that make {@link #complete()} false. */
+    default List<Loss> unreadable() {
+        return List.of();
     }
 
     /**

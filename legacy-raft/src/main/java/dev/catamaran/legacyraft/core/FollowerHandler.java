@@ -57,7 +57,7 @@ final class FollowerHandler {
         if (!context.isMember(peer.ip())
                 || peer.state() != RaftPeer.State.LEADER
                 || peer.pledge().isEmpty()) {
-            refuse(context, arrived.replyId(), 400, "probe from no leader of ours: " + peer.ip());
+            refuse(context, arrived.replyId(), 400, "probe from no Catamaran leader: " + peer.ip());
             return;
         }
         boolean follows = follow(context, peer, peer.pledge().get());

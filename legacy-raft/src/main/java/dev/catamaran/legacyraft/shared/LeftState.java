@@ -96,7 +96,7 @@ public final class LeftState implements MemberState {
         if (kept.size() > held.heldBack().size()) {
             effects.add(
                     new Effect.Noted(
-                            "deletes-held-back because=a snapshot of the group of real 1.4 servers"
+                            "deletes-held-back because=a snapshot of the group of Nacos 1.4 servers"
                                     + " lacks them keys="
                                     + kept.size()
                                     + " of="

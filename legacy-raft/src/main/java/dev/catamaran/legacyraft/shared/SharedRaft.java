@@ -54,7 +54,7 @@ public final class SharedRaft {
             throw new IllegalArgumentException(
                     "this home has been written by a group of Catamaran members alone (version "
                             + held.position()
-                            + "); it cannot join real 1.x servers again. If a leader has the"
+                            + "); it cannot join Nacos 1.x servers again. If a leader has the"
                             + " records, move this data folder aside, and that of no other member"
                             + " at the same time, and start again: the leader sends them");
         }

@@ -130,7 +130,7 @@ public record SwitchOrder(
                     new Objection(
                             "no-http-raft",
                             flavour == Flavour.JRAFT
-                                    ? "the real servers have left the raft of 1.x already"
+                                    ? "the Nacos servers have left the raft of 1.x already"
                                     : "no member answers as the raft of 1.x does",
                             "ask GET /nacos/v1/ns/raft/leader of each member"));
         }
@@ -149,7 +149,7 @@ public record SwitchOrder(
                                 new Objection(
                                         "group-not-served",
                                         because,
-                                        "replace the real servers while they are on the raft of"
+                                        "replace the Nacos servers while they are on the raft of"
                                                 + " 1.x; Catamaran goes on to JRaft by itself")));
         if (!unread.isEmpty()) {
             found.add(

@@ -309,7 +309,7 @@ class DefencesTest {
                 Member.holding(0, Member.services(1))
                         .at(new Position(3, 1), KeyMap.empty(), Tombstones.NONE);
         assertThat(catchThrowable(() -> SharedRaft.start(settings(), held, 1)))
-                .hasMessageContaining("cannot join real 1.x servers again");
+                .hasMessageContaining("cannot join Nacos 1.x servers again");
     }
 
     private static SharedSettings settings() {

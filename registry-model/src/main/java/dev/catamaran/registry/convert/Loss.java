@@ -26,6 +26,11 @@ public record Loss(
         requireNonNull(advice, "advice is null");
     }
 
+    /** The same finding with another remedy. */
+    public Loss withAdvice(String other) {
+        return new Loss(rule, key, what, applied, other, blocking);
+    }
+
     @Override
     public String toString() {
         return (blocking ? "BLOCKING " : "")

@@ -167,7 +167,20 @@ public enum LossRule {
             Effect.WARNS,
             false,
             "they are carried as they are",
-            "check in the release notes of the version that comes whether it still has them");
+            "check in the release notes of the version that comes whether it still has them"),
+    UNREADABLE(
+            "record-unreadable",
+            Effect.LOSES,
+            true,
+            "it stays in the 1.x store, and is left out of all answers",
+            "deregister the instance or register it again, or update the service; if neither helps,"
+                    + " deregister the other instances and delete the service"),
+    REFUSED(
+            "record-refused",
+            Effect.LOSES,
+            true,
+            "everything else is carried, this record is left behind",
+            "change or remove the record as the refusal says");
 
     /** What the rule means for the record it names. */
     public enum Effect {
@@ -223,7 +236,7 @@ public enum LossRule {
     }
 
     /** What the rule says of one record. */
-    Loss of(String record, String what) {
+    public Loss of(String record, String what) {
         return new Loss(id, record, what, applied, advice, blocking);
     }
 }

@@ -2,11 +2,13 @@ package dev.catamaran.registry.v1;
 
 import dev.catamaran.registry.decode.DecodeException;
 import dev.catamaran.registry.decode.Decoded;
+import dev.catamaran.registry.decode.Refusal;
 import dev.catamaran.registry.records.ClusterKey;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -86,6 +89,16 @@ public final class InstancesJson {
 
     /** Any list, by way of its tree. */
     static SortedMap<InstanceKey, InstanceRecord> read(ServiceKey key, String json) {
+        return read(
+                key,
+                json,
+                (element, refusal) -> {
+                    throw new DecodeException(refusal);
+                });
+    }
+
+    private static SortedMap<InstanceKey, InstanceRecord> read(
+            ServiceKey key, String json, BiConsumer<JsonNode, Refusal> unreadable) {
         JsonNode value = Json.readTyped(json, "value");
         FastjsonReferences.resolve(value);
         JsonNode list =
@@ -101,10 +114,70 @@ public final class InstancesJson {
                 InstanceRecord instance = instance(key, Json.object(list.get(i), ""));
                 instances.merge(instance.key(), instance, InstancesJson::second);
             } catch (DecodeException e) {
-                throw new DecodeException(e.refusal().in(LIST + "[" + i + "]"));
+                unreadable.accept(list.get(i), e.refusal().in(LIST + "[" + i + "]"));
             }
         }
         return instances;
+    }
+
+    /**
+     * An element of a list that cannot be read as an instance.
+     *
+     * @param key its address and cluster, if those can be read
+     * @param json the element, so that it can be written back
+     */
+    public record Unreadable(Optional<InstanceKey> key, Refusal refusal, String json) {}
+
+    /** A list, split into the elements that can be read and those that cannot. */
+    public record Salvaged(
+            SortedMap<InstanceKey, InstanceRecord> instances, List<Unreadable> unreadable) {}
+
+    /** Reads as {@link #decode} does, but refuses only a value that is no list at all. */
+    public static Decoded<Salvaged> salvage(ServiceKey key, String json) {
+        return Decoded.of(
+                () -> {
+                    List<Unreadable> unreadable = new ArrayList<>();
+                    SortedMap<InstanceKey, InstanceRecord> instances =
+                            read(
+                                    key,
+                                    json,
+                                    (element, refusal) ->
+                                            unreadable.add(
+                                                    new Unreadable(
+                                                            keyOf(key, element),
+                                                            refusal,
+                                                            escapeSurrogates(element.toString()))));
+                    return new Salvaged(
+                            Collections.unmodifiableSortedMap(instances), List.copyOf(unreadable));
+                });
+    }
+
+    private static Optional<InstanceKey> keyOf(ServiceKey service, JsonNode element) {
+        return Decoded.of(
+                        () -> {
+                            ObjectNode json = Json.object(element, "");
+                            return new InstanceKey(
+                                    service,
+                                    Json.text(json, "ip", ""),
+                                    Json.number32(json, "port", 0),
+                                    Json.text(json, "clusterName", ""));
+                        })
+                .value()
+                .filter(key -> !key.ip().isBlank());
+    }
+
+    /** Half a surrogate pair survives UTF-8 only as an escape. */
+    private static String escapeSurrogates(String json) {
+        StringBuilder escaped = new StringBuilder(json.length());
+        for (int i = 0; i < json.length(); i++) {
+            char letter = json.charAt(i);
+            if (Character.isSurrogate(letter)) {
+                escaped.append("\\u%04x".formatted((int) letter));
+            } else {
+                escaped.append(letter);
+            }
+        }
+        return escaped.toString();
     }
 
     /**
@@ -142,8 +215,14 @@ public final class InstancesJson {
 
     /** The value of the service's instance-list datum, with every field that 1.4 writes. */
     public static String encode(Collection<InstanceRecord> instances) {
+        return encode(instances, List.of());
+    }
+
+    /** The same, followed by elements that cannot be read and must not be lost. */
+    public static String encode(Collection<InstanceRecord> instances, List<Unreadable> unreadable) {
         StringJoiner list = new StringJoiner(",", HEAD, TAIL);
         instances.forEach(instance -> list.add(element(instance)));
+        unreadable.forEach(element -> list.add(element.json()));
         return list.toString();
     }
 

@@ -47,6 +47,7 @@ final class Json {
                                                     .maxNestingDepth(MAX_DEPTH)
                                                     .maxTokenCount(MAX_TOKENS)
                                                     .maxStringLength(MAX_STRING)
+                                                    .maxNameLength(MAX_STRING)
                                                     .maxNumberLength(MAX_NUMBER)
                                                     .build())
                                     .build())

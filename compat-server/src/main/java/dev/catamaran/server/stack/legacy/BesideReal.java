@@ -60,12 +60,12 @@ final class BesideReal {
 
     /** One line for an operator, of a member that has gone with servers that left. */
     String detail(Optional<String> leader) {
-        String where = "real 1.4 servers have left the raft of 1.x for a group of JRaft; ";
+        String where = "Nacos 1.4 servers have left the raft of 1.x for a group of JRaft; ";
         return leader.map(known -> where + "this member follows it, led by " + known)
                 .orElse(
                         where
-                                + "this member waits until a real server leads it and, if it has no"
-                                + " records, for a snapshot: start it on the home of the server"
+                                + "this member waits until a Nacos server leads it and, if it has"
+                                + " no records, for a snapshot: start it on the home of the server"
                                 + " that it replaces");
     }
 
@@ -95,7 +95,7 @@ final class BesideReal {
             return CompletableFuture.completedFuture(
                     new CommandCodec.Result(
                             new WriteResult.NotNow(
-                                    "a real server leads the legacy raft: " + leader),
+                                    "a Nacos server leads the legacy raft: " + leader),
                             0));
         }
         return writer().submit(leader, command, origin);

@@ -68,6 +68,32 @@ final class LegacyRecords {
                 });
     }
 
+    /**
+     * Why a value cannot replace what is held under a key. A Nacos server sends a service's whole
+     * list, so it may repeat the unreadable instances that are stored already.
+     */
+    static Optional<Refusal> refusal(Held held, String key, String value) {
+        return refusal(key, value).filter(refusal -> !repeatsStoredDamage(held, key, value));
+    }
+
+    private static boolean repeatsStoredDamage(Held held, String key, String value) {
+        if (!(LegacyKey.parse(key).value().orElse(null) instanceof LegacyKey.Instances list)) {
+            return false;
+        }
+        List<Optional<InstanceKey>> stored =
+                DamagedService.read(held, list.key()).elements().stream()
+                        .map(InstancesJson.Unreadable::key)
+                        .toList();
+        return InstancesJson.salvage(list.key(), value)
+                .value()
+                .filter(
+                        sent ->
+                                !sent.unreadable().isEmpty()
+                                        && sent.unreadable().stream()
+                                                .allMatch(one -> stored.contains(one.key())))
+                .isPresent();
+    }
+
     /** Why a value cannot be stored under a key; empty if it can. */
     static Optional<Refusal> refusal(String key, String value) {
         return LegacyKey.parse(key).value().flatMap(legal -> refusal(legal, value));

@@ -10,6 +10,7 @@ import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.legacyraft.store.FileLegacyStore;
 import dev.catamaran.legacyraft.wire.CommitForm;
+import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.convert.LossReport;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.RegistryCommand;
@@ -173,6 +174,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     }
 
     @Override
+    public List<Loss> unreadable() {
+        return table.unreadableRecords();
+    }
+
+    @Override
     public RegistryTable table() {
         return table.table();
     }
@@ -192,7 +198,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         if (followsReal()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(
-                            "a real server leads the legacy raft: " + leader.get()));
+                            "a Nacos server leads the legacy raft: " + leader.get()));
         }
         CompletableFuture<Long> reached =
                 leader.get().equals(self)

@@ -3,6 +3,7 @@ package dev.catamaran.server.stack.legacy;
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Held;
 import dev.catamaran.legacyraft.core.MemberState;
+import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceEntry;
@@ -13,11 +14,13 @@ import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.SwitchesJson;
 import dev.catamaran.server.stack.RegistryStack;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -30,15 +33,16 @@ final class LegacyTable {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyTable.class);
 
     private final List<Consumer<ServiceKey>> listeners = new CopyOnWriteArrayList<>();
-    private volatile Content content = new Content(RegistryTable.EMPTY, Set.of(), 0);
+    private volatile Content content = new Content(RegistryTable.EMPTY, Map.of(), 0);
     private volatile Optional<SwitchRecord> switches = Optional.empty();
     private volatile boolean loaded;
 
     /** The lists that have changed since the table was made. Loop thread only. */
     private final Map<ServiceKey, InstanceListText> lists = new HashMap<>();
 
-    /** One value, so that nobody sees a table without the services that are missing in it. */
-    private record Content(RegistryTable table, Set<ServiceKey> unreadable, long loads) {}
+    /** One value, so that nobody sees a table without the records that are missing in it. */
+    private record Content(
+            RegistryTable table, Map<ServiceKey, List<Loss>> unreadable, long loads) {}
 
     RegistryTable table() {
         return content.table();
@@ -54,9 +58,14 @@ final class LegacyTable {
         return switches;
     }
 
-    /** Services whose datums cannot be read as records: the table is not complete. */
+    /** Services whose datums can be read only in part: the table is not complete. */
     Set<ServiceKey> unreadable() {
-        return content.unreadable();
+        return content.unreadable().keySet();
+    }
+
+    /** The records that are stored, but missing in the table. */
+    List<Loss> unreadableRecords() {
+        return content.unreadable().values().stream().flatMap(List::stream).toList();
     }
 
     void onChange(Consumer<ServiceKey> listener) {
@@ -81,12 +90,16 @@ final class LegacyTable {
         held.datums()
                 .forEach((key, datum) -> LegacyRecords.serviceOf(key).ifPresent(services::add));
         List<ServiceEntry> entries = new ArrayList<>();
-        Set<ServiceKey> broken = new TreeSet<>();
+        Map<ServiceKey, List<Loss>> broken = new TreeMap<>();
         for (ServiceKey service : services) {
             read(held, service, broken).ifPresent(entries::add);
         }
         Set<ServiceKey> before = new TreeSet<>(table().entries().keySet());
-        content = new Content(RegistryTable.of(entries), Set.copyOf(broken), content.loads() + 1);
+        content =
+                new Content(
+                        RegistryTable.of(entries),
+                        Collections.unmodifiableMap(broken),
+                        content.loads() + 1);
         before.addAll(services);
         before.forEach(this::tell);
     }
@@ -99,14 +112,14 @@ final class LegacyTable {
         Set<ServiceKey> services = new TreeSet<>();
         keys.forEach(key -> LegacyRecords.serviceOf(key).ifPresent(services::add));
         RegistryTable next = table();
-        Set<ServiceKey> broken = new TreeSet<>(unreadable());
+        Map<ServiceKey, List<Loss>> broken = new TreeMap<>(content.unreadable());
         for (ServiceKey service : services) {
             broken.remove(service);
             Optional<ServiceEntry> entry =
                     withNextList(held, service, keys).or(() -> read(held, service, broken));
             next = entry.isPresent() ? next.with(entry.get()) : next.without(service);
         }
-        content = new Content(next, Set.copyOf(broken), content.loads());
+        content = new Content(next, Collections.unmodifiableMap(broken), content.loads());
         services.forEach(this::tell);
     }
 
@@ -115,7 +128,9 @@ final class LegacyTable {
         InstanceListText before = list(service);
         lists.remove(service);
         Optional<ServiceEntry> known = table().entry(service);
-        if (known.isEmpty() || keys.contains(LegacyRecords.metaKey(service))) {
+        if (known.isEmpty()
+                || unreadable().contains(service)
+                || keys.contains(LegacyRecords.metaKey(service))) {
             return Optional.empty();
         }
         Optional<InstanceListText.Reading> read =
@@ -144,16 +159,18 @@ final class LegacyTable {
         return read.value();
     }
 
-    private static Optional<ServiceEntry> read(
-            Held held, ServiceKey service, Set<ServiceKey> broken) {
+    private Optional<ServiceEntry> read(
+            Held held, ServiceKey service, Map<ServiceKey, List<Loss>> broken) {
         Decoded<Optional<ServiceEntry>> entry = LegacyRecords.read(held, service);
-        entry.refused()
-                .ifPresent(
-                        refusal -> {
-                            broken.add(service);
-                            LOG.warn("service-unreadable service={} because={}", service, refusal);
-                        });
-        return entry.value().flatMap(read -> read);
+        if (entry.refused().isEmpty()) {
+            return entry.orThrow();
+        }
+        if (!unreadable().contains(service)) {
+            LOG.warn("service-unreadable service={} because={}", service, entry.refused().get());
+        }
+        DamagedService damaged = DamagedService.read(held, service);
+        broken.put(service, damaged.findings());
+        return damaged.entry();
     }
 
     private void tell(ServiceKey service) {

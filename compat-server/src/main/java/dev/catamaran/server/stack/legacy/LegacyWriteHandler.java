@@ -261,9 +261,10 @@ final class LegacyWriteHandler {
 
     /** Why a value of another member cannot be stored. Loop thread, on a leader. */
     private Optional<String> refusal(String key, String value) {
-        return LegacyRecords.refusal(key, value)
+        Held held = loop.current().orElseThrow().held();
+        return LegacyRecords.refusal(held, key, value)
                 .map(Refusal::toString)
-                .or(() -> ValueSize.refusal(loop.current().orElseThrow().held(), key, value));
+                .or(() -> ValueSize.refusal(held, key, value));
     }
 
     private static RaftReply failed(String key, String because) {

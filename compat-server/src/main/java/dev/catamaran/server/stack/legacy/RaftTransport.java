@@ -119,8 +119,9 @@ final class RaftTransport {
     private void vote(Effect.SendVote vote) {
         ask(
                 vote.member(),
-                BASE + "/vote",
-                form("vote", vote.candidate()),
+                // in the query: Nacos 1.4.6 drops the form of a POST (spec: legacy-raft 8)
+                BASE + "/vote?" + parameter("vote", vote.candidate()),
+                NO_BODY,
                 peer -> new Event.VoteAnswered(vote.member(), peer));
     }
 
@@ -128,13 +129,12 @@ final class RaftTransport {
         ask(
                 probe.member(),
                 PROBE,
-                form("leader", probe.leader()),
+                parameter("leader", probe.leader()).getBytes(StandardCharsets.UTF_8),
                 peer -> new Event.ProbeAnswered(probe.member(), probe.round(), peer));
     }
 
-    private static byte[] form(String name, RaftPeer self) {
-        String form = name + "=" + URLEncoder.encode(PeerForm.encode(self), StandardCharsets.UTF_8);
-        return form.getBytes(StandardCharsets.UTF_8);
+    private static String parameter(String name, RaftPeer self) {
+        return name + "=" + URLEncoder.encode(PeerForm.encode(self), StandardCharsets.UTF_8);
     }
 
     /** A question that a member answers with itself; no answer is no event. */
@@ -267,7 +267,7 @@ final class RaftTransport {
         if (!because.equals(inventoryFailures.put(member, because))) {
             LOG.warn(
                     "inventory-failed member={} because=\"{}\" advice=it is asked again. Writes"
-                        + " wait for as long as a member of ours answers beats but does not give"
+                        + " wait for as long as a Catamaran member answers beats but does not give"
                         + " its files: see its log, and whether it plans with this member",
                     member,
                     because);

@@ -109,7 +109,7 @@ public record RulesChoice(Rules rules, Optional<String> heldBack) {
         List<String> unknown = which(others, LegacyNeighbour.UNKNOWN);
         return own(
                 ours < majority && !unknown.isEmpty(),
-                "it is not known yet whether real servers take part: " + unknown,
+                "it is not known yet whether Nacos servers take part: " + unknown,
                 "wait until they answer or are known to be down");
     }
 
@@ -119,7 +119,7 @@ public record RulesChoice(Rules rules, Optional<String> heldBack) {
             return new RulesChoice(
                     Rules.OWN,
                     Optional.of(
-                            "real 1.4 servers have left the raft of 1.x for a group of JRaft, and"
+                            "Nacos 1.4 servers have left the raft of 1.x for a group of JRaft, and"
                                     + " catamaran.legacy.rules is own; set it to auto, and restart"
                                     + " this member"));
         }
@@ -128,7 +128,7 @@ public record RulesChoice(Rules rules, Optional<String> heldBack) {
                 : new RulesChoice(
                         Rules.SHARED,
                         Optional.of(
-                                "real 1.4 servers are leaving the raft of 1.x; "
+                                "Nacos 1.4 servers are leaving the raft of 1.x; "
                                         + stillThere
                                         + " have not done so yet; wait"));
     }

@@ -116,7 +116,12 @@ final class ServiceBatches {
             List<Waiting> commands,
             long clockMs) {
         Optional<ServiceEntry> now = stored;
-        boolean broken = unreadable;
+        Optional<DamagedService> damagedBefore =
+                unreadable && !commands.isEmpty()
+                        ? Optional.of(
+                                DamagedService.read(held, commands.get(0).command().service()))
+                        : Optional.empty();
+        Optional<DamagedService> damaged = damagedBefore;
         Optional<SwitchRecord> switches = Optional.empty();
         List<Waiting> accepted = new ArrayList<>();
         for (Waiting waiting : commands) {
@@ -125,13 +130,16 @@ final class ServiceBatches {
                 accepted.add(waiting);
                 continue;
             }
-            Optional<String> refusal = WritePlan.refusal(broken, waiting.command());
+            if (waiting.origin().kind() == WriteOrigin.Kind.MIRROR) {
+                damaged = damaged.map(DamagedService::withoutDamage);
+            }
+            Optional<String> refusal = WritePlan.refusal(damaged, waiting.command());
             if (refusal.isPresent()) {
                 waiting.result().complete(CommandCodec.Result.rejected(refusal.get()));
                 continue;
             }
             now = WritePlan.after(now, waiting.command(), clockMs);
-            broken = false;
+            damaged = damaged.map(service -> service.after(waiting.command(), clockMs));
             accepted.add(waiting);
         }
         if (accepted.isEmpty()) {
@@ -141,7 +149,9 @@ final class ServiceBatches {
         List<WritePlan.Piece> pieces =
                 switches.isPresent()
                         ? WritePlan.switches(held, switches.get())
-                        : WritePlan.pieces(held, service, stored, now, recent);
+                        : damaged.isPresent()
+                                ? damaged.get().pieces(held, damagedBefore.orElseThrow())
+                                : WritePlan.pieces(held, service, stored, now, recent);
         boolean repair =
                 accepted.stream()
                         .anyMatch(

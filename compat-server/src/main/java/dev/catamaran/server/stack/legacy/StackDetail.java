@@ -34,7 +34,7 @@ final class StackDetail {
         }
         String at =
                 state.followsReal()
-                        ? "follows a real server; overwritten by others and written again "
+                        ? "follows a Nacos server; overwritten by others and written again "
                                 + stack.writtenAgain()
                                 + " times"
                         : "position " + state.reached();

@@ -147,7 +147,7 @@ public final class SwitchDesk {
         return 2 * real > all.size()
                 ? Optional.empty()
                 : Optional.of(
-                        "only %d of %d members are real servers, and one of them has to lead the"
+                        "only %d of %d members are Nacos servers, and one of them has to lead the"
                                         .formatted(real, all.size())
                                 + " JRaft group "
                                 + GROUP);

@@ -62,35 +62,36 @@ sealed interface WritePlan {
         if (command instanceof RegistryCommand.PutSwitches put) {
             return new Changes(switches(held, put.record()));
         }
-        Optional<String> refusal = refusal(unreadable, command);
+        Optional<DamagedService> damaged =
+                unreadable
+                        ? Optional.of(DamagedService.read(held, command.service()))
+                        : Optional.empty();
+        Optional<String> refusal = refusal(damaged, command);
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }
         List<Piece> pieces =
-                pieces(
-                        held,
-                        command.service(),
-                        before,
-                        after(before, command, clockMs),
-                        InstanceListText.NONE);
+                damaged.isPresent()
+                        ? damaged.get().after(command, clockMs).pieces(held, damaged.get())
+                        : pieces(
+                                held,
+                                command.service(),
+                                before,
+                                after(before, command, clockMs),
+                                InstanceListText.NONE);
         return ValueSize.refusal(held, pieces)
                 .<WritePlan>map(Refused::new)
                 .orElseGet(() -> new Changes(pieces));
     }
 
     /** Why a command about a service cannot be done. */
-    static Optional<String> refusal(boolean unreadable, RegistryCommand command) {
+    static Optional<String> refusal(Optional<DamagedService> damaged, RegistryCommand command) {
         ServiceKey service = command.service();
         String complaint = LegacyKey.complaint(service);
         if (!complaint.isEmpty()) {
             return Optional.of("1.x cannot store service " + service + ": " + complaint);
         }
-        return unreadable && !(command instanceof RegistryCommand.RemoveService)
-                ? Optional.of(
-                        "what is stored of service "
-                                + service
-                                + " cannot be read, see the log; remove the service first")
-                : Optional.empty();
+        return damaged.flatMap(stored -> stored.refusal(command));
     }
 
     /** A service after a command. */

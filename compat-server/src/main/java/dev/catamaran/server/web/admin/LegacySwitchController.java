@@ -68,7 +68,7 @@ final class LegacySwitchController {
             audit.tell(
                     AuditNote.Kind.ORDER,
                     Optional.of(Callers.of(request)),
-                    "let real 1.4 servers leave the raft of 1.x",
+                    "let Nacos 1.4 servers leave the raft of 1.x",
                     Map.of("servicesCompared", String.valueOf(look.compared())));
             real.showFor(STANDS);
             LOG.info("version-ordered-shown for={} compared={}", STANDS, look.compared());
@@ -85,7 +85,7 @@ final class LegacySwitchController {
         audit.tell(
                 AuditNote.Kind.ORDER,
                 Optional.of(Callers.of(request)),
-                "keep real 1.4 servers on the raft of 1.x",
+                "keep Nacos 1.4 servers on the raft of 1.x",
                 Map.of());
         real.showFor(Duration.ZERO);
         return json(OpsAnswer.OK, "{\"versionShown\":false}");

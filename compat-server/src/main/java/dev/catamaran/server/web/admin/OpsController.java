@@ -6,6 +6,7 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.server.client.ClientDirectory;
 import dev.catamaran.server.health.HealthChecks;
 import dev.catamaran.server.ops.Callers;
 import dev.catamaran.server.ops.DeleteConfirmation;
@@ -70,6 +71,7 @@ public final class OpsController {
     private final HealthChecks checks;
     private final ProofDesk proofs;
     private final MovePlans plans;
+    private final ClientDirectory clients;
 
     OpsController(
             StatusReport report,
@@ -79,7 +81,9 @@ public final class OpsController {
             Preflight preflight,
             HealthChecks checks,
             ProofDesk proofs,
-            MovePlans plans) {
+            MovePlans plans,
+            ClientDirectory clients) {
+        this.clients = clients;
         this.proofs = requireNonNull(proofs, "proofs is null");
         this.plans = requireNonNull(plans, "plans is null");
         this.report = requireNonNull(report, "report is null");
@@ -114,6 +118,7 @@ public final class OpsController {
         node.set(COPIES, copies);
         node.put("identity", preflight.identity().name().toLowerCase(Locale.ROOT));
         node.set("healthChecks", HealthJson.of(checks.status()));
+        node.putObject("clients").set("byVersion", JSON.valueToTree(clients.countByVersion()));
         node.set("wayBack", proofs.wayBackHere().orElse(null));
         return json(OpsAnswer.OK, node.toString());
     }
