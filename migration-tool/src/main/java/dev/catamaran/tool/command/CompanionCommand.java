@@ -131,9 +131,12 @@ final class CompanionCommand implements Callable<Integer> {
                             + " and the old servers cannot share this database yet:\n  "
                             + String.join("\n  ", companion.problems())
                             + (companion.ddl().isEmpty()
-                                    ? "\nRepair that"
-                                    : "\nBack the database up, run the printed DDL")
-                            + " and try again.",
+                                    ? "\nRepair that and try again."
+                                    : ("\n"
+                                           + "Back the database up, run the printed DDL or this"
+                                           + " command, and try again:\n"
+                                           + "  catamaran schema apply --home %s --to %s")
+                                            .formatted(home, companion.version())),
                     spec);
         }
         return start ? run(companion) : ExitCodes.DONE;

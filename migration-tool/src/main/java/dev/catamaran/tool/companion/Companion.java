@@ -4,6 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.schema.Change;
+import dev.catamaran.tool.schema.Gap;
+import dev.catamaran.tool.schema.NacosDatabase;
+import dev.catamaran.tool.schema.SchemaException;
+import dev.catamaran.tool.schema.SchemaPlan;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ServerSocket;
@@ -64,6 +69,8 @@ public record Companion(
                     Distribution.read(request.distribution()),
                     MemberHome.read(request.memberHome(), environment),
                     environment);
+        } catch (SchemaException e) {
+            throw new CompanionRefusal(String.valueOf(e.getMessage()));
         } catch (NacosProperties.UnresolvedException e) {
             throw new CompanionRefusal(
                     "in %s, %s.".formatted(request.memberHome(), String.valueOf(e.getMessage())));
@@ -75,10 +82,7 @@ public record Companion(
             throws IOException, CompanionRefusal {
         Map<String, String> settings =
                 CompanionSettings.of(
-                        nacos.settings(),
-                        member.settings(),
-                        member.hasDerbyData(),
-                        member.folder().toString());
+                        nacos.settings(), member.database(), member.folder().toString());
         Set<Member> members = new TreeSet<>(member.members());
         member.address().ifPresent(members::add);
         Member address = address(request, member, members);
@@ -92,13 +96,9 @@ public record Companion(
         if (request.startsNow()) {
             requireFreePorts(address);
         }
-        NacosDatabase database = new NacosDatabase(settings.getOrDefault("db.url.0", ""));
-        List<SchemaCheck.Gap> gaps =
-                SchemaCheck.of(
-                        database.schema(
-                                settings.getOrDefault("db.user.0", ""),
-                                settings.getOrDefault("db.password.0", "")),
-                        nacos.version());
+        NacosDatabase database = NacosDatabase.ofHome(member.folder(), environment);
+        database.requireMySql();
+        List<Gap> gaps = SchemaPlan.of(database.schema(), nacos.version()).defects();
 
         List<String> command = List.of();
         if (gaps.isEmpty()) {
@@ -127,8 +127,8 @@ public record Companion(
                 address.toString(),
                 companions.stream().map(one -> "http://" + one + context).collect(joining(",")),
                 command,
-                gaps.stream().flatMap(gap -> gap.ddl().stream()).toList(),
-                gaps.stream().map(gap -> database.place() + ": " + gap.problem()).toList(),
+                gaps.stream().flatMap(gap -> gap.change().stream()).map(Change::ddl).toList(),
+                gaps.stream().map(gap -> database.place() + ": " + gap.text()).toList(),
                 notes(member, nacos));
     }
 

@@ -3,6 +3,7 @@ package dev.catamaran.tool.companion;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -56,13 +57,13 @@ final class CompanionSettings {
      * @param where the member's home, for messages
      */
     static SortedMap<String, String> of(
-            Map<String, String> base, NacosProperties member, boolean hasDerbyData, String where)
+            Map<String, String> base, DatabaseSettings member, String where)
             throws CompanionRefusal {
-        CompanionSettings derived = new CompanionSettings(member, where);
+        CompanionSettings derived = new CompanionSettings(member.properties(), where);
         derived.settings.putAll(base);
         derived.settings.keySet().removeIf(key -> DROPPED.stream().anyMatch(key::startsWith));
         derived.copyCommon();
-        derived.copyDatabase(hasDerbyData);
+        derived.copyDatabase(member);
         derived.copyLogin();
         return derived.settings;
     }
@@ -80,25 +81,18 @@ final class CompanionSettings {
         settings.put("nacos.core.member.lookup.type", "file");
     }
 
-    private void copyDatabase(boolean hasDerbyData) throws CompanionRefusal {
-        // without a platform, a server in cluster mode uses db.url unless it was told to embed
-        String platform =
-                member.get("spring.sql.init.platform", "spring.datasource.platform")
-                        .orElse(hasDerbyData ? "derby" : "mysql")
-                        .toLowerCase(Locale.ROOT);
+    private void copyDatabase(DatabaseSettings database) throws CompanionRefusal {
+        String platform = database.platform();
         if (!platform.equals("mysql") && !platform.equals("derby")) {
             throw new CompanionRefusal(
                     ("the database platform of %s is %s, and only the schema of mysql can be"
                          + " checked. Set the companion up by hand, with that platform's plugin.")
                             .formatted(where, platform));
         }
-        if (platform.equals("derby") || member.get("db.url.0", "db.url").isEmpty()) {
+        if (database.embedded()) {
             throw new CompanionRefusal(
-                    ("%s keeps its configuration in embedded Derby, which a companion cannot share."
-                         + " Move the configuration to MySQL or MariaDB first; if it is there"
-                         + " already, set spring.datasource.platform=mysql and db.url.0 in"
-                         + " conf/application.properties.")
-                            .formatted(where));
+                    "%s keeps its configuration in embedded Derby, which a companion cannot share. %s"
+                            .formatted(where, DatabaseSettings.embeddedRemedy(where)));
         }
         String count = member.get("db.num").orElse("1");
         if (!count.matches("[1-9]\\d?")) {
@@ -111,11 +105,9 @@ final class CompanionSettings {
         settings.put("spring.datasource.platform", "mysql");
         settings.put("db.num", count);
         for (int i = 0; i < Integer.parseInt(count); i++) {
-            settings.put("db.url." + i, required("db.url." + i, "db.url"));
-            settings.put("db.user." + i, required("db.user." + i, "db.user.0", "db.user"));
-            settings.put(
-                    "db.password." + i,
-                    member.get("db.password." + i, "db.password.0", "db.password").orElse(""));
+            settings.put("db.url." + i, required("db.url." + i, database.url(i)));
+            settings.put("db.user." + i, required("db.user." + i, database.user(i)));
+            settings.put("db.password." + i, database.password(i));
         }
     }
 
@@ -186,12 +178,11 @@ final class CompanionSettings {
         member.get(from).ifPresent(value -> settings.put(to, value));
     }
 
-    private String required(String... keys) throws CompanionRefusal {
-        return member.get(keys)
-                .orElseThrow(
-                        () ->
-                                new CompanionRefusal(
-                                        "%s is not set in %s. Set it in conf/application.properties."
-                                                .formatted(keys[0], where)));
+    private String required(String key, Optional<String> value) throws CompanionRefusal {
+        return value.orElseThrow(
+                () ->
+                        new CompanionRefusal(
+                                "%s is not set in %s. Set it in conf/application.properties."
+                                        .formatted(key, where)));
     }
 }

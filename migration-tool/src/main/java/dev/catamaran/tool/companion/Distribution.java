@@ -1,6 +1,7 @@
 package dev.catamaran.tool.companion;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,10 +51,10 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
                                     + " when it starts. Use a distribution from 2.3 to 2.5.")
                             .formatted(folder, version));
         }
-        return new Distribution(folder.toRealPath(), version, MemberHome.entries(settings));
+        return new Distribution(folder.toRealPath(), version, DatabaseSettings.entries(settings));
     }
 
-    static boolean isBefore(MemberVersion version, String other) {
+    private static boolean isBefore(MemberVersion version, String other) {
         return version.compareTo(MemberVersion.parse(other).orElseThrow()) < 0;
     }
 

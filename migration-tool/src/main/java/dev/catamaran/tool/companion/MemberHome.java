@@ -4,12 +4,12 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.rebuild.ClusterConf;
 import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,21 +21,11 @@ import java.util.TreeSet;
  *
  * @param members the addresses that its files list; not those of an address server
  */
-record MemberHome(Path folder, NacosProperties settings, Set<Member> members) {
+record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
 
-    static MemberHome read(Path folder, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
-        Map<String, String> files = new HashMap<>();
-        for (String name : NacosProperties.FILES) {
-            files.putAll(entries(folder.resolve(name)));
-        }
-        if (files.isEmpty()) {
-            throw new CompanionRefusal(
-                    ("%s has no settings in conf/application.properties. Name the home of"
-                                    + " a member, the folder that holds conf and data.")
-                            .formatted(folder));
-        }
-        NacosProperties settings = new NacosProperties(files, Map.of(), environment);
+    static MemberHome read(Path folder, Map<String, String> environment) throws IOException {
+        DatabaseSettings database = DatabaseSettings.read(folder, environment);
+        NacosProperties settings = database.properties();
         Set<Member> members = new TreeSet<>();
         Path list = folder.resolve("conf/cluster.conf");
         if (Files.isRegularFile(list)) {
@@ -44,22 +34,12 @@ record MemberHome(Path folder, NacosProperties settings, Set<Member> members) {
         for (String key : List.of("nacos.member.list", "catamaran.members", "catamaran.address")) {
             settings.get(key).map(ClusterConf::members).ifPresent(members::addAll);
         }
-        return new MemberHome(folder.toRealPath(), settings, members);
-    }
-
-    /** The entries of a properties file; none if it does not exist. */
-    static Map<String, String> entries(Path file) throws IOException, CompanionRefusal {
-        try {
-            return Files.exists(file) ? NacosProperties.parse(Files.readAllBytes(file)) : Map.of();
-        } catch (IllegalArgumentException malformed) {
-            throw new CompanionRefusal(
-                    "%s has a malformed Unicode escape. Write each backslash twice."
-                            .formatted(file));
-        }
+        return new MemberHome(folder.toRealPath(), database, members);
     }
 
     /** The member's own address, if the home or this machine's interfaces tell it. */
     Optional<Member> address() {
+        NacosProperties settings = database.properties();
         String port = settings.get("server.port").orElse(Integer.toString(Member.DEFAULT_PORT));
         return settings.get("catamaran.address")
                 .or(
@@ -91,9 +71,5 @@ record MemberHome(Path folder, NacosProperties settings, Set<Member> members) {
         } catch (IOException unknown) {
             return false;
         }
-    }
-
-    boolean hasDerbyData() {
-        return Files.isDirectory(folder.resolve("data/derby-data"));
     }
 }

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.companion;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.job.DatabaseServer;
+import dev.catamaran.tool.schema.ReleasedSchemas;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -16,7 +16,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,19 +48,10 @@ class CompanionDatabaseTest {
                     .asString()
                     .contains("no table config_info");
 
-            for (Map.Entry<String, String> table : SchemaCheck.BASE.entrySet()) {
-                sql.execute(
-                        Stream.of(table.getValue().split(" "))
-                                .map(column -> "`" + column + "` varchar(20)")
-                                .collect(
-                                        joining(
-                                                ", ",
-                                                "CREATE TABLE " + table.getKey() + " (",
-                                                ") COLLATE utf8_bin")));
-            }
+            server.execute(ReleasedSchemas.of("1.1.4"));
             sql.execute(
                     "ALTER TABLE config_info ADD owner int NOT NULL, ADD encrypted_data_key text"
-                            + " NOT NULL");
+                            + " NOT NULL, DROP KEY identity");
             assertThat(String.join("\n", prepare(home, "2.5.1").problems()))
                     .contains("no unique key", "config_info.owner is NOT NULL");
             sql.execute(
@@ -80,9 +70,11 @@ class CompanionDatabaseTest {
 
             // an old server names none of the added columns
             sql.execute(
-                    "INSERT INTO config_info (data_id, src_ip) VALUES ('a',"
+                    "INSERT INTO config_info (data_id, content, src_ip) VALUES ('a', '',"
                             + " '2001:db8:1234:5678:9abc:def0:1234:5678')");
-            sql.execute("INSERT INTO his_config_info (data_id) VALUES ('a')");
+            sql.execute(
+                    "INSERT INTO his_config_info (id, data_id, group_id, content) VALUES (1, 'a',"
+                            + " 'g', '')");
             sql.execute(
                     "INSERT INTO config_info_gray (data_id, group_id, gray_name, gray_rule,"
                             + " content) VALUES ('a', 'g', 'beta', '', ''), ('A', 'g', 'beta', '',"

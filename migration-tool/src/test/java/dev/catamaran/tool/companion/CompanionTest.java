@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -78,7 +79,7 @@ class CompanionTest {
                 "3.0.1 | | | from 2.3 to 2.5",
                 "none | | | is not a Nacos server",
                 "2.5.1 | db.url.0= | | embedded Derby",
-                "2.5.1 | spring.datasource.platform=derby | | embedded Derby",
+                "2.5.1 | spring.datasource.platform=derby | | catamaran schema import-derby",
                 "2.5.1 | spring.datasource.platform=postgresql | | only the schema of mysql",
                 "2.5.1 | db.num=2 | | db.url.1 is not set",
                 "2.5.1 | db.user=${NOT_SET} | | NOT_SET",
@@ -89,7 +90,7 @@ class CompanionTest {
                 "2.5.1 | " + SECRET + "=other" + BASE64 + " | | differ",
                 "2.5.1 | | 127.0.0.1:8857 | is in the member list",
                 "2.5.1 | | 127.0.0.1:8849 | Choose another port",
-                "2.5.1 | | | 127.0.0.1:1/nacos cannot be read as user nacos"
+                "2.5.1 | | | 127.0.0.1:1/nacos: the database cannot be read as user nacos"
             })
     void refusesWithoutWritingOrShowingASecret(
             String version, String setting, String address, String reason) throws Exception {
@@ -122,27 +123,13 @@ class CompanionTest {
                 .hasMessageContaining("new or empty folder");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "'', trust disable",
-        "?useSSL=false, disable",
-        "?useSSL=true&requireSSL=true, trust",
-        "?verifyServerCertificate=true, verify-ca",
-        "?useSSL=false&sslMode=VERIFY_IDENTITY, verify-full"
-    })
-    void readsTlsAsConnectorJDoes(String options, String modes) throws Exception {
-        assertThat(new NacosDatabase("jdbc:mysql://127.0.0.1:3306/nacos" + options).sslModes())
-                .containsExactly(modes.split(" "));
-    }
-
     private static Map<String, String> settings(String more) throws CompanionRefusal {
         NacosProperties member =
                 new NacosProperties(
                         NacosProperties.parse((HOME + more).getBytes(UTF_8)), Map.of(), Map.of());
         return CompanionSettings.of(
                 Map.of("base.key", "kept", "db.url.1", "other", "nacos.member.list", "other"),
-                member,
-                false,
+                new DatabaseSettings(member, false),
                 "home");
     }
 }

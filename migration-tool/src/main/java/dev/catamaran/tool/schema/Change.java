@@ -1,0 +1,20 @@
+package dev.catamaran.tool.schema;
+
+/**
+ * One DDL statement. It drops and narrows nothing, and changes no stored value.
+ *
+ * @param name says what it does; unique within a plan
+ * @param rows the database's estimate for the table
+ */
+public record Change(String name, String table, String ddl, Lock lock, long rows) {
+
+    /** What the statement keeps servers from doing. */
+    public enum Lock {
+        /** Nothing: the table is new. */
+        NONE,
+        /** It needs the table's metadata lock for a moment; reads and writes go on otherwise. */
+        BRIEF,
+        /** It copies the table, and writes wait until it is done. */
+        BLOCKS_WRITES
+    }
+}

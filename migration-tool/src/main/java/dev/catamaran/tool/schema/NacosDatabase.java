@@ -1,0 +1,199 @@
+package dev.catamaran.tool.schema;
+
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.jdbc.MysqlUrl;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The config database of a Nacos cluster, and the login to it. */
+public final class NacosDatabase {
+
+    public static final String USER_VARIABLE = "CATAMARAN_DB_USER";
+    public static final String PASSWORD_VARIABLE = "CATAMARAN_DB_PASSWORD";
+
+    private static final Pattern POSTGRES =
+            Pattern.compile("jdbc:postgresql://([^/?@;\\s]+/[^/?;]+)(\\?.*)?");
+    private static final Pattern TIME_ZONE =
+            Pattern.compile("[?&;](?:serverTimezone|connectionTimeZone)=([^&]+)");
+
+    private final String url;
+
+    /** Empty for PostgreSQL. */
+    private final Optional<MysqlUrl> mysql;
+
+    private final String place;
+    private final String user;
+    private final String password;
+
+    /** Where URL and login come from, for messages. */
+    private final String source;
+
+    private NacosDatabase(String url, String user, String password, String source)
+            throws SchemaException {
+        this.url = url;
+        this.user = user;
+        this.password = password;
+        this.source = source;
+        Matcher postgres = POSTGRES.matcher(url);
+        if (postgres.matches()) {
+            mysql = Optional.empty();
+            place = postgres.group(1);
+            return;
+        }
+        try {
+            mysql = Optional.of(MysqlUrl.parse(url));
+        } catch (IllegalArgumentException e) {
+            throw new SchemaException(
+                    "bad-url",
+                    String.valueOf(e.getMessage()),
+                    source,
+                    "MySQL, MariaDB and PostgreSQL are supported.");
+        }
+        place = mysql.get().place();
+    }
+
+    /** The database of a URL. Does not connect yet. */
+    public static NacosDatabase of(String url, String user, String password)
+            throws SchemaException {
+        return new NacosDatabase(url, user, password, "the URL, the user and the password");
+    }
+
+    /** The database of a URL, with user and password from the environment. */
+    public static NacosDatabase of(String url, Map<String, String> environment)
+            throws SchemaException {
+        String user = environment.getOrDefault(USER_VARIABLE, "");
+        NacosDatabase database =
+                new NacosDatabase(
+                        url,
+                        user,
+                        environment.getOrDefault(PASSWORD_VARIABLE, ""),
+                        "--url, " + USER_VARIABLE + " and " + PASSWORD_VARIABLE);
+        if (user.isEmpty()) {
+            throw new SchemaException(
+                    "no-user",
+                    "no database user is given",
+                    database.place(),
+                    "Set " + USER_VARIABLE + " and " + PASSWORD_VARIABLE + ".");
+        }
+        return database;
+    }
+
+    /** The database that the servers of this home write to. */
+    public static NacosDatabase ofHome(Path home, Map<String, String> environment)
+            throws IOException {
+        DatabaseSettings settings = DatabaseSettings.read(home, environment);
+        try {
+            if (settings.embedded()) {
+                throw new SchemaException(
+                        "embedded-derby",
+                        "the home keeps its configuration in embedded Derby",
+                        home.toString(),
+                        DatabaseSettings.embeddedRemedy(home));
+            }
+            return new NacosDatabase(
+                    settings.url(0).orElse(""),
+                    settings.user(0).orElse(""),
+                    settings.password(0),
+                    "db.url.0, db.user.0 and db.password.0 of " + home);
+        } catch (NacosProperties.UnresolvedException e) {
+            throw new SchemaException(
+                    "unresolved-setting",
+                    String.valueOf(e.getMessage()),
+                    home.toString(),
+                    "Run the command with the server's environment variables.");
+        }
+    }
+
+    /** Hosts and database, without any option. */
+    public String place() {
+        return place;
+    }
+
+    String user() {
+        return user;
+    }
+
+    public boolean isPostgres() {
+        return mysql.isEmpty();
+    }
+
+    /** Refuses PostgreSQL, whose schema belongs to a plugin. */
+    public void requireMySql() throws SchemaException {
+        if (isPostgres()) {
+            throw new SchemaException(
+                    "postgresql",
+                    "a PostgreSQL schema belongs to its datasource plugin and is only checked",
+                    place,
+                    "See what is missing with catamaran schema check, and add it as the plugin"
+                            + " defines it. Do not run the plugin's whole schema file: it may drop"
+                            + " the tables first.");
+        }
+    }
+
+    /** The zone in which servers with this URL write times, if it names one. */
+    Optional<String> urlTimeZone() {
+        Matcher option = TIME_ZONE.matcher(url);
+        return option.find() && !isPostgres()
+                ? Optional.of(
+                        option.group(1)
+                                .replaceAll("(?i)%2B", "+")
+                                .replaceAll("(?i)%2F", "/")
+                                .replaceAll("(?i)%3A", ":"))
+                : Optional.empty();
+    }
+
+    /** A session in the database's own time zone, in which a statement may take any time. */
+    public Connection connect() throws SchemaException {
+        try {
+            return mysql.isEmpty()
+                    ? DriverManager.getConnection(url, user, password)
+                    : mysql.get()
+                            .withTimeout(Duration.ZERO)
+                            .with("forceConnectionTimeZoneToSession", "false")
+                            .open(user, password);
+        } catch (SQLException e) {
+            throw new SchemaException(
+                    "unreachable",
+                    // PostgreSQL's driver quotes a URL that it cannot parse
+                    "the database cannot be read as user %s: %s"
+                            .formatted(user, SqlErrors.message(e).replace(url, place)),
+                    place,
+                    MysqlUrl.advice(e, source) + ".");
+        }
+    }
+
+    /** Reads its tables. */
+    public Schema schema() throws SchemaException {
+        try (Connection connection = connect()) {
+            return SchemaReader.read(connection);
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    /** An error of this database, with the remedy that fits it. */
+    public SchemaException failure(SQLException e) {
+        String what = SqlErrors.message(e);
+        if (SqlErrors.isDenied(e)) {
+            return new SchemaException(
+                    "missing-rights", what, place, "Grant that right, or use another user.");
+        }
+        if (SqlErrors.isReadOnly(e)) {
+            return new SchemaException(
+                    "read-only", what, place, "Name the primary server, not a replica.");
+        }
+        if (SqlErrors.isLockTimeout(e)) {
+            return SqlErrors.lockTimeout(this, "a table");
+        }
+        return new SchemaException(
+                "database-error", what, place, "Remove that cause and run the command again.");
+    }
+}

@@ -1,0 +1,112 @@
+package dev.catamaran.tool.schema;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Finds missing rights and held locks before the first change. A right is tried with a statement
+ * that is invalid on purpose: the server checks rights first, so its error tells which it was. That
+ * is exact for roles and grants on single tables, which parsing SHOW GRANTS would not be.
+ */
+public final class Preflight {
+
+    private static final String NO_COLUMN = "catamaran_no_such_column";
+
+    private final NacosDatabase database;
+    private final Connection connection;
+    private final Set<String> missing = new TreeSet<>();
+
+    public Preflight(NacosDatabase database, Connection connection) {
+        this.database = database;
+        this.connection = connection;
+    }
+
+    /**
+     * Checks the rights for these changes and for the history table, and that no other session
+     * holds their tables.
+     */
+    void forChanges(List<Change> changes) throws SQLException, SchemaException {
+        String history = SchemaMigration.HISTORY_TABLE;
+        create(history);
+        probe("INDEX", "CREATE INDEX probe ON %s (%s)".formatted(history, NO_COLUMN));
+        probe("DELETE", "DELETE FROM %s WHERE %s = 0".formatted(history, NO_COLUMN));
+        readAndInsert(history);
+        Set<String> altered = new TreeSet<>();
+        for (Change change : changes) {
+            if (change.lock() == Change.Lock.NONE) {
+                create(change.table());
+            } else {
+                altered.add(change.table());
+            }
+        }
+        for (String table : altered) {
+            probe("ALTER", "ALTER TABLE %s ALTER %s SET DEFAULT 0".formatted(table, NO_COLUMN));
+        }
+        requireRights();
+        for (String table : altered) {
+            awaitLock(table);
+        }
+    }
+
+    /** Checks the rights to read and fill these tables, which need not exist yet. */
+    public void forFilling(Collection<String> tables) throws SQLException, SchemaException {
+        for (String table : tables) {
+            readAndInsert(table);
+        }
+        requireRights();
+    }
+
+    private void create(String table) throws SQLException {
+        probe("CREATE", "CREATE TABLE %s (twice int, twice int)".formatted(table));
+    }
+
+    private void readAndInsert(String table) throws SQLException {
+        probe("SELECT", "SELECT %s FROM %s".formatted(NO_COLUMN, table));
+        probe("INSERT", "INSERT INTO %s (%s) VALUES (0)".formatted(table, NO_COLUMN));
+    }
+
+    private void probe(String right, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException e) {
+            if (SqlErrors.isDenied(e)) {
+                missing.add(right);
+            } else if (SqlErrors.isReadOnly(e) || SqlErrors.isConnectionLost(e)) {
+                throw e;
+            }
+        }
+    }
+
+    private void requireRights() throws SchemaException {
+        if (!missing.isEmpty()) {
+            String rights = String.join(", ", missing);
+            throw new SchemaException(
+                    "missing-rights",
+                    "user %s lacks the rights %s".formatted(database.user(), rights),
+                    database.place(),
+                    ("Grant them on the database, or use --url with another user in %s. A DBA can"
+                                    + " also run the DDL that catamaran schema plan prints.")
+                            .formatted(NacosDatabase.USER_VARIABLE));
+        }
+    }
+
+    /** A user who may not lock tables learns of a held lock at the change itself. */
+    private void awaitLock(String table) throws SQLException, SchemaException {
+        try (Statement statement = connection.createStatement()) {
+            SqlErrors.retryingLockWaits(() -> statement.execute("LOCK TABLES " + table + " WRITE"));
+            statement.execute("UNLOCK TABLES");
+        } catch (SQLException e) {
+            if (SqlErrors.isLockTimeout(e)) {
+                throw SqlErrors.lockTimeout(database, table);
+            }
+            if (SqlErrors.isConnectionLost(e)) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.catamaran.tool.schema;
+
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
+import dev.failsafe.function.CheckedRunnable;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Set;
+
+/** What the error codes of MySQL and MariaDB mean. */
+final class SqlErrors {
+
+    private static final Set<Integer> DENIED = Set.of(1044, 1142, 1143, 1227);
+    private static final Set<Integer> READ_ONLY = Set.of(1290, 1792, 1836);
+    private static final int LOCK_WAIT_TIMEOUT = 1205;
+
+    /** While a statement waits for a lock, queries queue behind it; the pause lets them pass. */
+    private static final RetryPolicy<Object> LOCK_WAITS =
+            RetryPolicy.builder()
+                    .handleIf(failure -> failure instanceof SQLException e && isLockTimeout(e))
+                    .withDelay(Duration.ofMillis(500))
+                    .withMaxAttempts(3)
+                    .build();
+
+    private SqlErrors() {}
+
+    static boolean isDenied(SQLException e) {
+        return DENIED.contains(e.getErrorCode());
+    }
+
+    static boolean isReadOnly(SQLException e) {
+        return READ_ONLY.contains(e.getErrorCode());
+    }
+
+    static boolean isLockTimeout(SQLException e) {
+        return e.getErrorCode() == LOCK_WAIT_TIMEOUT;
+    }
+
+    static boolean isConnectionLost(SQLException e) {
+        return String.valueOf(e.getSQLState()).startsWith("08");
+    }
+
+    static void retryingLockWaits(CheckedRunnable statement) throws SQLException {
+        try {
+            Failsafe.with(LOCK_WAITS).run(statement);
+        } catch (FailsafeException e) {
+            if (e.getCause() instanceof SQLException failure) {
+                throw failure;
+            }
+            throw e;
+        }
+    }
+
+    static SchemaException lockTimeout(NacosDatabase database, String table) {
+        return new SchemaException(
+                "lock-timeout",
+                "another session holds a lock on " + table,
+                database.place(),
+                "End the open transaction or wait for the backup (see SHOW PROCESSLIST and"
+                        + " information_schema.INNODB_TRX) and run the command again.");
+    }
+
+    /** The server's message on one line, without the driver's prefix. */
+    static String message(Throwable e) {
+        return String.valueOf(e.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("^\\(conn=\\d+\\) ", "")
+                .replaceFirst("\\.$", "");
+    }
+}

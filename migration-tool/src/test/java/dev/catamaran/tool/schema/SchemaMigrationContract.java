@@ -1,0 +1,379 @@
+package dev.catamaran.tool.schema;
+
+import static dev.catamaran.tool.schema.NacosTables.version;
+import static dev.catamaran.tool.schema.TestDatabase.LOCK_WAIT;
+import static dev.catamaran.tool.schema.TestDatabase.SILENT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.catamaran.tool.job.DatabaseServer;
+import dev.catamaran.tool.rebuild.Finding;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What checking and migrating must do on MySQL and on MariaDB. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class SchemaMigrationContract {
+
+    /** What a server before 2.1 and one of 2.5 insert, by the columns that they name. */
+    private static final String OLD_AND_NEW_WRITES =
+            """
+            SET SESSION sql_mode = 'STRICT_ALL_TABLES';
+            INSERT INTO config_info (data_id, group_id, content, src_ip)
+              VALUES ('old', 'G', 'x', '2001:db8:1234:5678:9abc:def0:1234:5678');
+            INSERT INTO config_info_beta (data_id, group_id, content) VALUES ('old', 'G', 'x');
+            INSERT INTO his_config_info (id, data_id, group_id, content) VALUES (9, 'old', 'G', 'x');
+            INSERT INTO config_info (data_id, group_id, content, encrypted_data_key)
+              VALUES ('new', 'G', 'x', REPEAT('k', 200));
+            INSERT INTO his_config_info (id, data_id, group_id, content, encrypted_data_key,
+              publish_type, gray_name, ext_info)
+              VALUES (9, 'new', 'G', 'x', '', 'gray', 'beta', REPEAT('e', 5000));
+            INSERT INTO config_info_gray (data_id, group_id, gray_name, gray_rule, content)
+              VALUES ('new', 'G', 'beta', '', ''), ('NEW', 'G', 'beta', '', '');
+            INSERT INTO permissions (role, resource, action) VALUES ('r', ':*:*', 'rw');
+            """;
+
+    private DatabaseServer server;
+
+    abstract Optional<DatabaseServer> start(Path folder) throws Exception;
+
+    @BeforeAll
+    void startServer(@TempDir Path folder) throws Exception {
+        Optional<DatabaseServer> started = start(folder);
+        assumeTrue(started.isPresent(), "the database server is not installed");
+        server = started.get();
+    }
+
+    @AfterAll
+    void stopServer() {
+        DatabaseServer.closeIfStarted(server);
+    }
+
+    static Stream<Arguments> schemas() {
+        return Stream.of(
+                Arguments.of("1.1.4", "as released", ""),
+                Arguments.of("1.4.6", "as released", ""),
+                Arguments.of("2.0.4", "as released", ""),
+                Arguments.of("2.1.2", "as released", ""),
+                Arguments.of("2.3.2", "as released", ""),
+                Arguments.of(
+                        "1.4.6",
+                        "with the data key in one table only",
+                        "ALTER TABLE config_info ADD encrypted_data_key text NOT NULL COMMENT"
+                                + " '密钥''s \\\\ key'"),
+                Arguments.of(
+                        "2.0.4",
+                        "with later columns in other types",
+                        """
+                        ALTER TABLE config_info ADD ENCRYPTED_DATA_KEY varchar(255) NOT NULL;
+                        ALTER TABLE config_info_beta ADD encrypted_data_key varchar(20) DEFAULT 'NULL';
+                        ALTER TABLE his_config_info ADD publish_type varchar(50),
+                          ADD gray_name varchar(128) NOT NULL, ADD ext_info varchar(255)
+                        """),
+                Arguments.of(
+                        "1.1.4",
+                        "in utf8mb4, with duplicate roles",
+                        """
+                        ALTER TABLE config_info CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+                        ALTER TABLE his_config_info CONVERT TO CHARACTER SET utf8mb4;
+                        INSERT INTO roles VALUES ('ops', 'ROLE_ADMIN')
+                        """),
+                Arguments.of(
+                        "2.1.2",
+                        "with foreign columns and tables",
+                        """
+                        ALTER TABLE config_info ADD owner int NOT NULL DEFAULT 7,
+                          ADD size int AS (LENGTH(content)) VIRTUAL, MODIFY src_ip varchar(200);
+                        ALTER TABLE roles ADD id bigint NOT NULL AUTO_INCREMENT PRIMARY KEY;
+                        CREATE TABLE audit (what text NOT NULL); INSERT INTO audit VALUES ('kept')
+                        """),
+                Arguments.of(
+                        "1.4.6",
+                        "trimmed, with history in MyISAM",
+                        """
+                        DROP TABLE config_info_tag, permissions;
+                        ALTER TABLE config_info DROP c_schema;
+                        ALTER TABLE his_config_info ENGINE=MyISAM
+                        """));
+    }
+
+    @Tag("full")
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("schemas")
+    void bringsASchemaTo25WithItsRowsUnchanged(String release, String name, String byHand)
+            throws Exception {
+        TestDatabase database = database(release, byHand);
+        Schema before = database.nacos().schema();
+        Map<String, String> rows = database.checksums(before);
+        assertThat(SchemaPlan.of(before, version("2.5.1")).fits()).isFalse();
+
+        apply(database.nacos(), SILENT);
+
+        assertThat(database.checksums(before)).isEqualTo(rows);
+        Schema after = database.nacos().schema();
+        assertOnlyWidened(before, after);
+        assertThat(VersionSupport.of(after, false))
+                .allMatch(support -> support.writes() && support.limits().isEmpty());
+        assertThat(SchemaPlan.of(after, version("3.0.3")).changes()).isEmpty();
+        database.execute(OLD_AND_NEW_WRITES);
+        assertThat(database.query("SELECT publish_type FROM his_config_info WHERE data_id = 'old'"))
+                .containsExactly("formal");
+    }
+
+    private static void assertOnlyWidened(Schema before, Schema after) {
+        before.tables()
+                .forEach(
+                        (name, table) -> {
+                            Schema.Table now = after.tables().get(name);
+                            assertThat(now.uniqueKeys()).containsAll(table.uniqueKeys());
+                            table.columns()
+                                    .forEach(
+                                            (column, was) -> {
+                                                Schema.Column is = now.columns().get(column);
+                                                assertThat(is.length())
+                                                        .isGreaterThanOrEqualTo(was.length());
+                                                assertThat(is.collation())
+                                                        .isEqualTo(was.collation());
+                                                assertThat(is.comment()).isEqualTo(was.comment());
+                                            });
+                        });
+    }
+
+    /** With LOCK=NONE the server refuses a statement that would block writes. */
+    @Tag("full")
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("schemas")
+    void thePlanNamesEveryStepThatBlocksWrites(String release, String name, String byHand)
+            throws Exception {
+        TestDatabase database = database(release, byHand);
+        for (Change change : SchemaPlan.of(database.nacos().schema(), version("2.5.1")).changes()) {
+            database.execute(
+                    change.lock() == Change.Lock.BRIEF
+                            ? change.ddl().replaceFirst(";$", ", LOCK=NONE")
+                            : change.ddl());
+        }
+        assertThat(SchemaPlan.of(database.nacos().schema(), version("2.5.1")).gaps()).isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void endsTheSameWhenItsSessionsDieBeforeAndAfterEachStep() throws Exception {
+        TestDatabase undisturbed = database("1.1.4", "");
+        int steps = apply(undisturbed.nacos(), SILENT).changes().size();
+        TestDatabase database = database("1.1.4", "");
+        Schema before = database.nacos().schema();
+        Map<String, String> rows = database.checksums(before);
+
+        for (int done = 0; done < steps; done++) {
+            for (boolean afterDdl : List.of(false, true)) {
+                assertThat(SchemaPlan.of(database.nacos().schema(), version("2.5.1")).changes())
+                        .hasSize(steps - done);
+                assertThatThrownBy(() -> apply(database.nacos(), killing(database, afterDdl)))
+                        .isInstanceOf(SchemaException.class);
+            }
+        }
+
+        assertThat(apply(database.nacos(), SILENT).changes()).isEmpty();
+        assertThat(database.structure()).isEqualTo(undisturbed.structure());
+        assertThat(database.checksums(before)).isEqualTo(rows);
+    }
+
+    /** Ends the run's sessions at its first step, as the death of its process would. */
+    private SchemaMigration.Listener killing(TestDatabase database, boolean afterDdl) {
+        return new SchemaMigration.Listener() {
+            @Override
+            public void starting(Change change) {
+                if (!afterDdl) {
+                    finished(change);
+                }
+            }
+
+            @Override
+            public void finished(Change change) {
+                try {
+                    for (String id :
+                            database.query(
+                                    "SELECT id FROM information_schema.PROCESSLIST WHERE db ="
+                                            + " DATABASE() AND id <> CONNECTION_ID()")) {
+                        killIfAlive(id);
+                    }
+                } catch (SQLException e) {
+                    throw new AssertionError(e);
+                }
+            }
+        };
+    }
+
+    private void killIfAlive(String session) throws SQLException {
+        try {
+            server.execute("KILL " + session);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getMessage()).contains("Unknown thread")) {
+                throw e;
+            }
+        }
+    }
+
+    @Test
+    void trustsTheColumnsAndNotItsHistory() throws Exception {
+        TestDatabase database = database("2.1.2", "");
+        assertThat(VersionSupport.of(database.nacos().schema(), false))
+                .extracting(it -> it.versions() + " " + it.starts() + " " + it.writes())
+                .containsExactly(
+                        "1.1 true false",
+                        "1.2 to 2.0 true false",
+                        "2.1 to 2.4 true true",
+                        "2.5.0 false false",
+                        "2.5.1 to 3.0 false false");
+        apply(database.nacos(), SILENT);
+        Map<String, List<Object>> applied = database.structure();
+        database.execute("ALTER TABLE his_config_info DROP ext_info; DROP TABLE config_info_gray");
+
+        assertThat(apply(database.nacos(), SILENT).changes()).hasSize(2);
+
+        assertThat(database.structure()).isEqualTo(applied);
+        database.execute(OLD_AND_NEW_WRITES);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ALTER TABLE his_config_info ADD dept int NOT NULL | his_config_info.dept is NOT"
+                        + " NULL",
+                "ALTER TABLE config_info DROP KEY identity | no unique key",
+                "ALTER TABLE config_info MODIFY id bigint NOT NULL | not AUTO_INCREMENT",
+                "ALTER TABLE config_info ADD encrypted_data_key int | Nacos stores text",
+                "ALTER TABLE config_info DROP content | config_info.content is missing",
+                "DROP TABLE config_info | not a Nacos database",
+                "DROP TABLE config_info; CREATE TABLE config_info (k int) | not a Nacos database"
+            })
+    void refusesWhatAPersonHasToRepair(String byHand, String reason) throws Exception {
+        TestDatabase database = database("1.4.6", byHand);
+
+        assertRefused(database, database.nacos(), reason);
+    }
+
+    @Test
+    void namesTheMissingRightsAndNeedsNoOthers() throws Exception {
+        TestDatabase database = database("1.4.6", "");
+        String user = "'" + database.name() + "'@'127.0.0.1'";
+        String grant = "GRANT %s ON " + database.name() + ".* TO " + user;
+        server.execute("CREATE USER " + user + " IDENTIFIED BY 'hidden'");
+        server.execute(grant.formatted("SELECT, INSERT, UPDATE, DELETE"));
+        NacosDatabase limited = NacosDatabase.of(database.url(), database.name(), "hidden");
+
+        assertRefused(database, limited, "lacks the rights ALTER, CREATE, INDEX");
+        server.execute(grant.formatted("CREATE, INDEX"));
+        server.execute("GRANT ALTER ON " + database.name() + ".config_info TO " + user);
+        assertRefused(database, limited, "lacks the rights ALTER.");
+
+        server.execute(grant.formatted("ALTER"));
+        server.execute("REVOKE UPDATE ON " + database.name() + ".* FROM " + user);
+        try (Connection reader = holding(database, "his_config_info")) {
+            // without LOCK TABLES, the lock shows only at its step
+            assertThatThrownBy(() -> apply(limited, SILENT))
+                    .hasMessageContaining("holds a lock on his_config_info");
+            reader.rollback();
+        }
+        assertThat(apply(limited, SILENT).changes()).isNotEmpty();
+        assertThat(SchemaPlan.of(limited.schema(), version("2.5.1")).gaps()).isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void refusesALockThatDoesNotComeAndASecondRun() throws Exception {
+        TestDatabase database = database("1.4.6", "");
+        try (Connection reader = holding(database, "his_config_info")) {
+            assertRefused(database, database.nacos(), "holds a lock on his_config_info");
+            reader.rollback();
+        }
+        try (SchemaMigration first =
+                SchemaMigration.open(database.nacos(), Duration.ofSeconds(30))) {
+            assertRefused(database, database.nacos(), "another run changes this database");
+            assertThat(first.prepare(version("2.5.1"), false).changes()).isNotEmpty();
+        }
+    }
+
+    @Tag("full")
+    @Test
+    void warnsOfRowsAndTimeZones() throws Exception {
+        TestDatabase database = database("1.4.6", "");
+        apply(database.nacos(), SILENT);
+        server.execute("SET GLOBAL time_zone = '+08:00'");
+        try {
+            assertThat(warnings(database, "Asia%2FShanghai")).isEmpty();
+            assertThat(warnings(database, "GMT%2B8")).isEmpty();
+            database.execute(
+                    OLD_AND_NEW_WRITES
+                            + "UPDATE config_info SET tenant_id = 'public' WHERE id = 1");
+
+            assertThat(warnings(database, "UTC"))
+                    .containsExactly("tenant-public", "beta-only-in-gray", "time-zones-differ");
+        } finally {
+            server.execute("SET GLOBAL time_zone = 'SYSTEM'");
+        }
+    }
+
+    private static List<String> warnings(TestDatabase database, String zone) throws Exception {
+        return SchemaReport.of(new TestDatabase(database.url() + "?serverTimezone=" + zone).nacos())
+                .warnings()
+                .stream()
+                .map(Finding::code)
+                .toList();
+    }
+
+    private static Connection holding(TestDatabase database, String table) throws SQLException {
+        Connection connection = DatabaseServer.connect(database.url());
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT COUNT(*) FROM " + table);
+        }
+        return connection;
+    }
+
+    private static void assertRefused(TestDatabase database, NacosDatabase as, String reason)
+            throws Exception {
+        Map<String, List<Object>> before = database.structure();
+        assertThatThrownBy(() -> apply(as, SILENT))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining(reason)
+                .hasMessageNotContaining("hidden");
+        assertThat(database.structure()).isEqualTo(before);
+        assertThat(database.nacos().schema().tables())
+                .doesNotContainKey(SchemaMigration.HISTORY_TABLE);
+    }
+
+    private TestDatabase database(String release, String byHand) throws SQLException {
+        return TestDatabase.create(
+                server, ReleasedSchemas.of(release) + ReleasedSchemas.ROWS + byHand);
+    }
+
+    private static SchemaPlan apply(NacosDatabase database, SchemaMigration.Listener listener)
+            throws SchemaException {
+        try (SchemaMigration migration = SchemaMigration.open(database, LOCK_WAIT)) {
+            SchemaPlan plan = migration.prepare(version("2.5.1"), false);
+            migration.run(plan, listener);
+            return plan;
+        }
+    }
+}
