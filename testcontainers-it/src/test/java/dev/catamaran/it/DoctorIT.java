@@ -9,6 +9,7 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.Addresses;
 import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.ClusterPlan;
+import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
@@ -161,7 +162,23 @@ class DoctorIT {
         return plan.at(addresses.subList(1, 2)).prepare();
     }
 
-    /** Many forget that port: it came with 2.0, and only servers speak to each other there. */
+    @Test
+    void theDoctorListsAConnectedClient() throws Exception {
+        try (ServerCluster one = RealServers.nacos("2.2.3").standalone()) {
+            ServerNode server = one.node(0);
+            server.start();
+            server.awaitUp(UP);
+            try (NacosClient client = NacosClient.connect("2.5.2", one.addresses(), folder)) {
+                client.registerEphemeral("orders", "127.7.0.1", 80);
+
+                assertThat(examined(server))
+                        .contains("clients-connected")
+                        .containsPattern("Nacos-Java-Client:\\S+: 1");
+            }
+        }
+    }
+
+    /** Clients need the port + 1000 at the balancer; servers reach each other without it. */
     @Test
     void theDoctorNamesAPortThatALoadBalancerDoesNotPass() throws Exception {
         try (ServerCluster one = RealServers.nacos("2.1.2").standalone();
@@ -171,13 +188,11 @@ class DoctorIT {
             server.awaitUp(UP);
             String before = Addresses.free(1).get(0);
             int port = port(before);
-            for (int offset : List.of(-1000, 0, 1000)) {
-                balancer.pass(port + offset, port(server.address()) + offset);
-            }
+            balancer.pass(port, port(server.address()));
 
             assertThat(Distribution.here().output("doctor", "--members", before))
                     .containsOnlyOnce("port-blocked")
-                    .contains("port " + (port + 1001) + " cannot be spoken to");
+                    .contains("port " + (port + 1000) + " cannot be spoken to");
         }
     }
 

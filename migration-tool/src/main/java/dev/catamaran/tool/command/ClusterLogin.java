@@ -3,6 +3,7 @@ package dev.catamaran.tool.command;
 import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.vitals.ContextPath;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class ClusterLogin {
      */
     ClusterAccess access(List<String> written, List<URI> servers, CommandSpec verb)
             throws IOException {
-        String context = context(written);
+        String context = ContextPath.of(servers, context(written));
         if (tokenFile != null) {
             String token = new Passwords("FROM", verb).password(tokenFile, Map.of());
             if (!token.matches("[ -~]+")) {
@@ -54,11 +55,7 @@ final class ClusterLogin {
     /** The address of a console page or of the dashboard, copied from a browser, names none. */
     private static String context(List<String> written) {
         return written.stream()
-                .map(String::strip)
-                .flatMap(
-                        text ->
-                                ServerAddress.parse(text.contains("://") ? text : "http://" + text)
-                                        .stream())
+                .flatMap(text -> MemberUrl.parse(text).stream())
                 .map(ServerAddress::context)
                 .filter(path -> !path.matches("/(nacos|catamaran)(/.*)?"))
                 .findFirst()

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.command;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.Explain;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.path.VersionRange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -26,10 +26,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Tells what is wrong with a running cluster, and what would go wrong next.",
             "",
-            "Asks the members named and everybody in their lists, real servers of 1.3 to 2.5 and"
+            "Asks the members named and everybody in their lists, Nacos servers of 1.3 to 2.5 and"
                 + " Catamaran members, and changes nothing. Looks at the ports, the clock and the"
-                + " logins of each real server as well. Where a Catamaran member is there, its"
-                + " preflight tells which restart or listing would make a real 2.0 or 2.1 server"
+                + " logins of each Nacos server as well. Where a Catamaran member is there, its"
+                + " preflight tells which restart or listing would make a Nacos 2.0 or 2.1 server"
                 + " fall back to 1.X."
         },
         footer = {
@@ -67,8 +67,16 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<URI> addresses = members.stream().map(one -> MemberUrl.of(one, spec)).toList();
-        Optional<MemberVersion> planned = Optional.ofNullable(to).map(this::version);
+        List<URI> addresses =
+                members.stream()
+                        .filter(one -> !one.isBlank())
+                        .map(one -> MemberUrl.of(one, spec))
+                        .toList();
+        if (addresses.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--members names no address");
+        }
+        Optional<VersionRange> planned =
+                Optional.ofNullable(to).map(text -> PlanCommand.version(text, "--to", spec));
         Explain.Answer answer;
         try {
             answer = Explain.examine(addresses, planned, login.access(members, addresses, spec));
@@ -79,16 +87,5 @@ final class DoctorCommand implements Callable<Integer> {
         out.println(json ? answer.json() : answer.text().stripTrailing());
         out.flush();
         return answer.warns() ? ExitCodes.REFUSED : ExitCodes.DONE;
-    }
-
-    private MemberVersion version(String text) {
-        return MemberVersion.parse(text)
-                .orElseThrow(
-                        () ->
-                                new ParameterException(
-                                        spec.commandLine(),
-                                        "--to "
-                                                + text
-                                                + " is no version: write for example 2.2.3"));
     }
 }

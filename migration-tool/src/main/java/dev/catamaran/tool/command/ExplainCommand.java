@@ -2,14 +2,15 @@ package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.explain.Explain;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.ServerAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,11 +29,11 @@ import picocli.CommandLine.Spec;
             "Tells what moved a cluster between 1.x and 2.x, or what holds it, and why.",
             "",
             "From logs: reads naming-server.log, naming-raft.log, protocol-raft.log and"
-                + " alipay-jraft.log of real 1.x and 2.x servers (plain or gzipped, rotated ones"
-                + " too), prints a timeline and each cause with its evidence and a remedy. Each"
-                + " folder is taken for one server.",
+                + " alipay-jraft.log of Nacos 1.x and 2.x servers, also rotated, compressed, or as"
+                + " Docker, kubectl and journalctl print them. Prints a timeline and each cause"
+                + " with its evidence and a remedy. Each folder is taken for one server.",
             "",
-            "From a live cluster: asks the member and everybody in its list, real servers and"
+            "From a live cluster: asks the member and everybody in its list, Nacos servers and"
                     + " Catamaran members, and changes nothing."
         },
         footer = {
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
             "  catamaran explain http://10.0.0.1:8848 --json",
             "",
             "Exit codes: 0 explained, nothing is wrong; 1 explained, something is stuck or",
-            "being lost; 2 wrong usage; 3 nothing could be read."
+            "being lost; 2 wrong usage; 3 nothing was found, but not all could be read."
         })
 final class ExplainCommand implements Callable<Integer> {
 
@@ -67,7 +68,7 @@ final class ExplainCommand implements Callable<Integer> {
         List<URI> live = new ArrayList<>();
         List<Path> logs = new ArrayList<>();
         for (String source : sources) {
-            if (source.startsWith("http://") || source.startsWith("https://")) {
+            if (ServerAddress.looksLike(source.strip())) {
                 live.add(MemberUrl.of(source, spec));
             } else {
                 logs.add(existing(source));
@@ -76,35 +77,33 @@ final class ExplainCommand implements Callable<Integer> {
         if (!live.isEmpty() && !logs.isEmpty()) {
             throw wrong("name either logs or live addresses, not both");
         }
-        Optional<Explain.Answer> answer;
+        Explain.Answer answer;
         try {
             answer =
                     live.isEmpty()
                             ? Explain.logs(logs)
-                            : Optional.of(Explain.live(live, login.access(sources, live, spec)));
+                            : Explain.live(live, login.access(sources, live, spec));
         } catch (RefusedException refused) {
-            return Refusals.print(refused.getMessage() + ".", spec);
-        }
-        if (answer.isEmpty()) {
+            if (!live.isEmpty()) {
+                return Refusals.print(refused.getMessage() + ".", spec);
+            }
             PrintWriter err = spec.commandLine().getErr();
-            err.println(
-                    "Nothing could be read: no log entry of a server is under "
-                            + logs
-                            + ". Name files, or folders that hold"
-                            + " naming-server.log, naming-raft.log, protocol-raft.log or"
-                            + " alipay-jraft.log");
+            err.println(refused.getMessage() + ".");
             err.flush();
             return ExitCodes.REFUSED;
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? answer.get().json() : answer.get().text().stripTrailing());
+        out.println(json ? answer.json() : answer.text().stripTrailing());
         out.flush();
-        return answer.get().needsAction() ? ExitCodes.FAILED : ExitCodes.DONE;
+        if (answer.needsAction()) {
+            return ExitCodes.FAILED;
+        }
+        return answer.complete() ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 
     private Path existing(String source) {
         Path path = Path.of(source);
-        if (!Files.isReadable(path)) {
+        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             throw wrong(
                     source
                             + " does not exist or cannot be read. Live clusters are named as"

@@ -1,32 +1,35 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.live.ServerAddress;
 import java.net.URI;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /** The address of a server, as operators write it. */
 final class MemberUrl {
 
-    private static final int DEFAULT_PORT = 8848;
-
     private MemberUrl() {}
 
-    /** Reads {@code http://ip:port} or {@code ip:port}; without a port it is 8848. */
+    /** Reads {@code http://ip:port} or {@code ip:port}, and drops the path. */
     static URI of(String source, CommandSpec verb) {
-        String text = source.strip();
-        try {
-            URI uri = URI.create(text.contains("://") ? text : "http://" + text);
-            if (uri.getAuthority() == null || uri.getHost() == null) {
-                throw wrong(verb, source + " names no host: write http://ip:port");
-            }
-            int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-            return URI.create(uri.getScheme() + "://" + uri.getHost() + ":" + port);
-        } catch (IllegalArgumentException e) {
-            throw wrong(verb, source + " is no address: write http://ip:port");
-        }
+        // a password in the address must not reach the terminal
+        String shown = source.replaceFirst("[^/]*@", "…@").replaceFirst("\\?.*", "?…");
+        return parse(source)
+                .map(address -> URI.create(address.root()))
+                .orElseThrow(
+                        () ->
+                                new ParameterException(
+                                        verb.commandLine(),
+                                        shown
+                                                + " is no address: write http://ip:port, or"
+                                                + " http://[ip]:port for IPv6, and a user by"
+                                                + " --from-user"));
     }
 
-    private static ParameterException wrong(CommandSpec verb, String message) {
-        return new ParameterException(verb.commandLine(), message);
+    /** An address that is copied from a browser may end in a query or a fragment. */
+    static Optional<ServerAddress> parse(String source) {
+        String text = source.replaceAll("^[\\h\\s\\p{Cf}]+|[\\h\\s\\p{Cf}]+$|[?#].*", "");
+        return ServerAddress.parse(text.contains("://") ? text : "http://" + text);
     }
 }

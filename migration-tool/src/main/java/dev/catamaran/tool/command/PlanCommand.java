@@ -1,20 +1,20 @@
 package dev.catamaran.tool.command;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.LiveVersion;
 import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.path.PathJson;
 import dev.catamaran.tool.path.PathPlanner;
 import dev.catamaran.tool.path.PathText;
 import dev.catamaran.tool.path.Situation;
+import dev.catamaran.tool.path.VersionRange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +56,8 @@ final class PlanCommand implements Callable<Integer> {
             required = true,
             paramLabel = "VERSION|HOME|URL",
             description =
-                    "Version that the servers run, the home of one of them, or its address"
-                            + " (http://ip:port).")
+                    "Version that the servers run (1.4.6, or 1.4.x for any of that line), the home"
+                            + " of one of them, or its address (http://ip:port).")
     private String from = "";
 
     @Option(
@@ -70,7 +70,8 @@ final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "How many servers; default 3, or what the address tells.")
+            description =
+                    "How many servers; default 3, or what the address tells. 1 is standalone.")
     private @Nullable Integer nodes;
 
     @Option(
@@ -95,13 +96,13 @@ final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Situation situation;
-        if (from.startsWith("http")) {
+        if (ServerAddress.looksLike(from.strip()) || from.matches("(\\[.+]|[\\w.-]+):\\d+(/.*)?")) {
             try {
                 situation = ofLive();
             } catch (RefusedException refused) {
                 return Refusals.print(refused.getMessage() + ".", spec);
             }
-        } else if (MemberVersion.parse(from).isEmpty() && Files.exists(Path.of(from))) {
+        } else if (VersionRange.parse(from).isEmpty() && Files.exists(Path.of(from))) {
             situation = ofHome(Path.of(from));
         } else {
             situation = ofVersion();
@@ -113,20 +114,14 @@ final class PlanCommand implements Callable<Integer> {
     }
 
     private Situation ofVersion() {
-        return situation(version(from, "--from"), 3, Situation.Storage.UNKNOWN);
+        return situation(version(from, "--from", spec), 3, Situation.Storage.UNKNOWN);
     }
 
     private Situation ofLive() throws IOException {
-        URI base;
-        try {
-            URI written = URI.create(from);
-            base = URI.create(written.getScheme() + "://" + written.getAuthority());
-        } catch (IllegalArgumentException e) {
-            throw wrong("--from " + from + " is no address: write http://ip:port");
-        }
+        URI base = MemberUrl.of(from, spec);
         ClusterAccess access = login.access(List.of(from), List.of(base), spec);
         LiveVersion live = LiveVersion.ask(base, access);
-        if (live.listRefused() && (nodes == null || storage == null)) {
+        if (live.listRefused() && !live.standalone() && (nodes == null || storage == null)) {
             throw new RefusedException(
                     access.refusedBy(base).getMessage()
                             + "; or give --nodes and --storage, which it did not tell");
@@ -148,12 +143,26 @@ final class PlanCommand implements Callable<Integer> {
                             + " and not by hops. See where it is: catamaran explain "
                             + from);
         }
-        Situation.Storage found =
-                live.embedded() ? Situation.Storage.EMBEDDED : Situation.Storage.UNKNOWN;
-        return situation(version(text, "--from"), Math.max(1, live.members()), found);
+        if (!access.context().equals(ClusterAccess.DEFAULT_CONTEXT)) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.printf(
+                    "The servers have the context path %s: write NODE:8848%s for NODE:8848 and for"
+                            + " NODE:8848/nacos in the commands.%n",
+                    access.context().isEmpty() ? "/" : access.context(), access.context());
+            err.flush();
+        }
+        Situation found =
+                situation(
+                        version(text, "--from", spec), Math.max(1, live.members()), live.storage());
+        return new Situation(
+                found.source(),
+                found.target(),
+                found.nodes(),
+                live.standalone(),
+                found.storage(),
+                found.records());
     }
 
-    /** The oldest version that may have written the home: its way has the most steps. */
     private Situation ofHome(Path home) throws IOException {
         PlannedHome.Reading reading = PlannedHome.read(home);
         if (reading instanceof PlannedHome.Reading.Unusable unusable) {
@@ -166,12 +175,12 @@ final class PlanCommand implements Callable<Integer> {
         return situation(planned.version(), planned.nodes(), planned.storage(), planned.records());
     }
 
-    private Situation situation(MemberVersion at, int known, Situation.Storage found) {
+    private Situation situation(VersionRange at, int known, Situation.Storage found) {
         return situation(at, known, found, OptionalLong.empty());
     }
 
     private Situation situation(
-            MemberVersion at, int known, Situation.Storage found, OptionalLong counted) {
+            VersionRange at, int known, Situation.Storage found, OptionalLong counted) {
         int count = nodes == null ? known : nodes;
         if (count < 1 || count > MAX_NODES) {
             throw wrong("--nodes is " + count + ", allowed is 1 to " + MAX_NODES);
@@ -181,25 +190,27 @@ final class PlanCommand implements Callable<Integer> {
         }
         return new Situation(
                 at,
-                version(to, "--to"),
+                version(to, "--to", spec),
                 count,
+                count == 1,
                 storage == null ? found : storage,
                 records == null ? counted : OptionalLong.of(records));
     }
 
-    private MemberVersion version(String text, String option) {
-        Optional<MemberVersion> version = MemberVersion.parse(text);
-        return version.orElseThrow(
-                () ->
-                        wrong(
-                                option
-                                        + " "
-                                        + text
-                                        + " is no version"
-                                        + (option.equals("--from")
-                                                ? ", and there is no such home"
-                                                : "")
-                                        + ": write for example 1.4.2"));
+    static VersionRange version(String text, String option, CommandSpec verb) {
+        String home = option.equals("--from") ? ", and there is no such home" : "";
+        return VersionRange.parse(text)
+                .orElseThrow(
+                        () ->
+                                new ParameterException(
+                                        verb.commandLine(),
+                                        option
+                                                + " "
+                                                + text
+                                                + " is no version"
+                                                + home
+                                                + ": write for example 2.0.3, or 2.0.x for any"
+                                                + " release of that line"));
     }
 
     private ParameterException wrong(String message) {

@@ -2,13 +2,13 @@ package dev.catamaran.tool.command;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.home.HomeFinding;
 import dev.catamaran.tool.home.HomeInspection;
 import dev.catamaran.tool.home.HomeInspector;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.path.Situation;
+import dev.catamaran.tool.path.VersionRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,14 +19,14 @@ import java.util.OptionalLong;
 /**
  * What a home tells of its cluster, as far as a way is planned by it.
  *
- * @param version the oldest version that may have written it
+ * @param version the versions that may have written it
  * @param nodes members of its groups; 3 if it names none
  * @param storage where its configuration lives
  * @param records services and instances it holds
  * @param notes what the reader should know of these
  */
 record PlannedHome(
-        MemberVersion version,
+        VersionRange version,
         int nodes,
         Situation.Storage storage,
         OptionalLong records,
@@ -67,8 +67,8 @@ record PlannedHome(
     private static Reading of(HomeInspection inspection) {
         HomeRecords records = inspection.records();
         HomeRecords.VersionGuess guess = records.version();
-        Optional<MemberVersion> oldest = guess.oldest().flatMap(MemberVersion::parse);
-        if (oldest.isEmpty()) {
+        Optional<VersionRange> versions = VersionRange.ofHome(guess.text());
+        if (versions.isEmpty()) {
             return new Reading.Unusable(
                     "which server wrote it cannot be told ("
                             + guess.text()
@@ -78,19 +78,19 @@ record PlannedHome(
         }
         List<String> notes = new ArrayList<>();
         notes.add("The home was written by " + guess.title() + ": " + guess.because() + ".");
-        if (!oldest.get().text().equals(guess.text())) {
+        if (!versions.get().isExact()) {
             notes.add(
                     "Planned from "
-                            + oldest.get()
-                            + ", the oldest of these. Name the version if you know it: --from"
-                            + " VERSION.");
+                            + versions.get().oldest()
+                            + ", the oldest of these, with the stops of all. Name the version if"
+                            + " you know it: --from VERSION.");
         }
         records.findings().stream()
                 .filter(HomeFinding::blocks)
                 .forEach(finding -> notes.add("! " + finding.text()));
         return new Reading.Known(
                 new PlannedHome(
-                        oldest.get(),
+                        versions.get(),
                         nodes(inspection),
                         storage(inspection),
                         count(records),

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -44,12 +45,14 @@ final class ClusterRules {
         List<Finding> found = new ArrayList<>();
         LocalDateTime since = null;
         for (Move move : moves) {
+            Map<String, Move> before = new LinkedHashMap<>(mode);
             mode.put(move.node(), move);
             boolean split = mode.values().stream().map(Move::up).distinct().count() > 1;
             if (split && since == null) {
                 since = move.at();
             } else if (!split && since != null) {
-                split(since, move.at(), mode, true, found);
+                // nodes that have all fallen back agree, and each has a finding of its own
+                split(since, move.at(), before, true, found);
                 since = null;
             }
         }
@@ -67,6 +70,18 @@ final class ClusterRules {
                 if (up || entry.event() instanceof WentDown) {
                     moves.add(new Move(entry.first(), story.node(), up, entry.place()));
                 }
+                if (entry.event() instanceof WentDown) {
+                    // a restart into the 2.x model has no line of its own
+                    story.upgradedAfter(entry.first())
+                            .ifPresent(
+                                    at ->
+                                            moves.add(
+                                                    new Move(
+                                                            at,
+                                                            story.node(),
+                                                            true,
+                                                            entry.place())));
+                }
             }
         }
         moves.sort(Comparator.comparing(Move::at));
@@ -75,8 +90,7 @@ final class ClusterRules {
 
     private LocalDateTime end() {
         return stories.stream()
-                .flatMap(story -> story.entries().stream())
-                .map(Entry::last)
+                .map(NodeStory::end)
                 .max(Comparator.naturalOrder())
                 .orElse(LocalDateTime.MIN);
     }
@@ -96,32 +110,33 @@ final class ClusterRules {
                         .collect(Collectors.joining(", "));
         found.add(
                 new Finding(
-                        "modes-split",
-                        Severity.OUTAGE,
-                        4,
-                        "",
-                        Times.between(from, to),
-                        "nodes served from different models for "
-                                + Times.span(from, to)
-                                + (healed ? "" : ", until the logs end")
-                                + ": "
-                                + who,
-                        "each 2.0/2.1 node moves alone; while they differ they forward calls to"
-                                + " each other by different rules and write old copies over new"
-                                + " ones (defects D1, D2)",
-                        mode.values().stream().map(Move::place).toList(),
-                        List.of(
-                                "do not write through the node in 1.X, and see the finding about"
-                                        + " it for the way out")));
+                                "modes-split",
+                                Severity.OUTAGE,
+                                4,
+                                "",
+                                Times.between(from, to),
+                                "nodes served from different models for "
+                                        + Times.span(from, to)
+                                        + (healed ? "" : ", until the logs end")
+                                        + ": "
+                                        + who,
+                                "each 2.0/2.1 node moves alone; while they differ they forward"
+                                    + " calls to each other by different rules and write old copies"
+                                    + " over new ones (defects D1, D2)",
+                                mode.values().stream().map(Move::place).toList(),
+                                List.of(
+                                        "do not write through the node in 1.X, and see the finding"
+                                                + " about it for the way out"))
+                        .endedAt(Optional.of(to).filter(at -> healed)));
     }
 
     /** Lists of members that are not the same text. */
     private List<Finding> differentLists() {
         Map<String, Set<String>> lists = new LinkedHashMap<>();
         for (NodeStory story : stories) {
-            List<Entry> changes = story.all(MembersChanged.class);
-            if (!changes.isEmpty()) {
-                MembersChanged last = (MembersChanged) changes.get(changes.size() - 1).event();
+            Optional<Entry> change = story.latest(MembersChanged.class);
+            if (change.isPresent()) {
+                MembersChanged last = (MembersChanged) change.get().event();
                 lists.put(
                         story.node(),
                         last.members().stream()

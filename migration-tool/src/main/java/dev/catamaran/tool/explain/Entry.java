@@ -1,5 +1,6 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.tool.explain.logs.LogLine;
 import java.time.LocalDateTime;
 
 /**
@@ -17,7 +18,14 @@ record Entry(LocalDateTime first, LocalDateTime last, long count, NodeEvent even
         return new Entry(line.at(), line.at(), 1, event, line.place());
     }
 
-    Entry again(LocalDateTime at) {
-        return new Entry(first, at.isAfter(last) ? at : last, count + 1, event, place);
+    /** This and a repetition of it that began no earlier. */
+    Entry and(Entry later) {
+        LocalDateTime end = later.last.isAfter(last) ? later.last : last;
+        return new Entry(first, end, count + later.count, event, place);
+    }
+
+    /** The one that was seen last; {@code other} if both were at the same time. */
+    Entry later(Entry other) {
+        return last.isAfter(other.last) ? this : other;
     }
 }

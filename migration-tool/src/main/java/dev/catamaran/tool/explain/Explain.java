@@ -1,8 +1,13 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.explain.logs.LogReader;
+import dev.catamaran.tool.explain.logs.UnreadLog;
 import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.path.VersionRange;
 import dev.catamaran.tool.vitals.Vitals;
+import dev.catamaran.tool.vitals.Vitals.Role;
 import dev.catamaran.tool.vitals.VitalsReader;
 import java.io.IOException;
 import java.net.URI;
@@ -11,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,8 +29,10 @@ public final class Explain {
      * @param json for programs
      * @param needsAction whether something is stuck or being lost
      * @param warns whether there is anything to know before the next step
+     * @param complete false if a log could not be read, or a member not be reached from here
      */
-    public record Answer(String text, String json, boolean needsAction, boolean warns) {}
+    public record Answer(
+            String text, String json, boolean needsAction, boolean warns, boolean complete) {}
 
     /** What was registered a moment ago is everywhere by then. */
     private static final Duration BETWEEN_COUNTS = Duration.ofSeconds(3);
@@ -36,43 +42,54 @@ public final class Explain {
     /**
      * Explains from logs.
      *
-     * @param paths log files, plain or gzipped, or folders that hold them; each folder is a node
-     * @return empty when nothing there is a log entry of a server
-     * @throws IOException if a file cannot be read
+     * @param paths log files, archives, or folders that hold them
+     * @throws RefusedException if nothing there is a log entry of a server
      */
-    public static Optional<Answer> logs(List<Path> paths) throws IOException {
-        Map<Path, List<Path>> nodes = LogFiles.byNode(paths);
+    public static Answer logs(List<Path> paths) throws RefusedException {
+        return answer(read(paths));
+    }
+
+    static Explained read(List<Path> paths) throws RefusedException {
+        List<NodeStory.Builder> builders = new ArrayList<>();
+        LogReader.Reading reading =
+                LogReader.read(
+                        paths,
+                        (line, server) -> {
+                            while (builders.size() <= server) {
+                                builders.add(new NodeStory.Builder());
+                            }
+                            builders.get(server).add(line);
+                        });
+        if (builders.isEmpty()) {
+            throw nothingRead(paths, reading.unread());
+        }
         List<NodeStory> stories = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        for (Map.Entry<Path, List<Path>> node : nodes.entrySet()) {
-            NodeStory.Builder built =
-                    LogFiles.read(name(node.getKey()), node.getValue(), read -> {});
-            if (built.dropped() > 0) {
+        for (int i = 0; i < builders.size(); i++) {
+            NodeStory story = builders.get(i).build(reading.servers().get(i));
+            stories.add(story);
+            if (builders.get(i).dropped() > 0) {
                 notes.add(
-                        node.getKey()
-                                + ": "
-                                + built.dropped()
-                                + " later events were left out,"
-                                + " the first "
-                                + NodeStory.Builder.MAX_ENTRIES
-                                + " are told");
-            }
-            stories.add(built.build());
-        }
-        if (stories.stream().allMatch(story -> story.lines() == 0)) {
-            return Optional.empty();
-        }
-        for (NodeStory story : stories) {
-            if (story.lines() == 0) {
-                notes.add(story.node() + ": no line looks like a log entry of a server");
+                        "%s: the oldest %d events were left out"
+                                .formatted(story.node(), builders.get(i).dropped()));
             }
         }
-        if (nodes.size() > 1) {
+        if (stories.size() > 1) {
             notes.add(
                     "logs name no time zone: times of different servers compare only if their"
                             + " clocks and zones agree");
         }
-        return Optional.of(answer(Explained.ofLogs(stories, notes)));
+        return Explained.ofLogs(stories, notes)
+                .with(reading.unread().stream().map(Gaps::unread).toList());
+    }
+
+    private static RefusedException nothingRead(List<Path> paths, List<UnreadLog> unread) {
+        StringBuilder text =
+                new StringBuilder(
+                        "Nothing could be read: no log entry of a server is under " + paths + ".");
+        unread.forEach(log -> text.append("%n  %s: %s".formatted(log.path(), log.why())));
+        return new RefusedException(
+                text + "%nName the logs folder of each server, or files of any name".formatted());
     }
 
     /**
@@ -82,7 +99,10 @@ public final class Explain {
      */
     public static Answer live(List<URI> addresses, ClusterAccess access) throws IOException {
         List<LiveNode> live = read(addresses, access);
-        return answer(Explained.ofLive(live).with(NameRules.findings(live, NameRules::lookUp)));
+        return answer(
+                Explained.ofLive(live)
+                        .with(NameRules.findings(live, NameRules::lookUp))
+                        .in(access));
     }
 
     private static List<LiveNode> read(List<URI> addresses, ClusterAccess access)
@@ -102,7 +122,7 @@ public final class Explain {
      * @throws IOException if a member refuses the caller
      */
     public static Answer examine(
-            List<URI> addresses, Optional<MemberVersion> to, ClusterAccess access)
+            List<URI> addresses, Optional<VersionRange> to, ClusterAccess access)
             throws IOException {
         List<LiveNode> live = read(addresses, access);
         Set<String> admitting = new HashSet<>();
@@ -117,12 +137,27 @@ public final class Explain {
                 if (node.trouble().isPresent()) {
                     continue;
                 }
+                // peers use the listed address, and clients any address that leads there
+                Set<Role> roles =
+                        node.deployment().standalone() || node.isMapped()
+                                ? Set.of(Role.CLIENTS)
+                                : Set.of(Role.values());
+                Optional<MemberVersion> version = node.version().flatMap(MemberVersion::parse);
+                if (node.reasons().isPresent() || version.filter(v -> !v.below2()).isPresent()) {
+                    for (String alias : node.deployment().aliases()) {
+                        more.addAll(
+                                VitalRules.ports(
+                                        alias,
+                                        List.of(
+                                                reader.clientPort(
+                                                        URI.create(scheme + "://" + alias)))));
+                    }
+                }
                 if (node.reasons().isPresent()) {
-                    vitals.add(reader.lookAtOurs(base));
+                    vitals.add(reader.lookAtOurs(base, roles));
                     ours.add(base);
                 } else {
-                    Optional<MemberVersion> version = node.version().flatMap(MemberVersion::parse);
-                    vitals.add(reader.look(base, version));
+                    vitals.add(reader.look(base, version, roles));
                     real.add(base);
                     if (!access.token().isEmpty() && reader.admits(base)) {
                         admitting.add(node.address());
@@ -133,7 +168,7 @@ public final class Explain {
             VitalRules.lists(reader.told(ours, "listNotTaken")).ifPresent(more::add);
             more.addAll(OwnRules.identities(reader.told(ours, "identity")));
             more.addAll(VitalRules.lost(reader.repeated(ours, BETWEEN_COUNTS)));
-            more.addAll(InventoryRules.findings(live, reader.clients(real)));
+            more.addAll(InventoryRules.findings(live, reader.clients(real, ours)));
         }
         more.addAll(VitalRules.findings(vitals));
         more.removeIf(
@@ -142,7 +177,7 @@ public final class Explain {
                                 && admitting.contains(found.node()));
         StalePeers.finding(live, vitals).ifPresent(more::add);
         to.ifPresent(version -> more.addAll(HopRules.findings(live, version)));
-        return answer(Explained.ofLive(live).with(more));
+        return answer(Explained.ofLive(live).with(more).in(access));
     }
 
     private static Answer answer(Explained explained) {
@@ -151,13 +186,7 @@ public final class Explain {
                 ExplainedJson.of(explained),
                 explained.needsAction(),
                 explained.findings().stream()
-                        .anyMatch(finding -> finding.severity() != Finding.Severity.NOTE));
-    }
-
-    private static String name(Path folder) {
-        Path name = folder.getFileName();
-        boolean logs = name != null && name.toString().equals("logs");
-        Path shown = logs && folder.getParent() != null ? folder.getParent().getFileName() : name;
-        return shown == null ? folder.toString() : shown.toString();
+                        .anyMatch(finding -> finding.severity() != Finding.Severity.NOTE),
+                explained.isComplete());
     }
 }

@@ -1,10 +1,12 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.LiveNode.Moved;
+import dev.catamaran.tool.live.ClusterAccess;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -19,7 +21,7 @@ record Explained(
         List<NodeStory> stories, List<LiveNode> live, List<Finding> findings, List<String> notes) {
 
     private static final String NO_HISTORY =
-            "real servers tell only how they stand now: for what moved them give the logs of each"
+            "Nacos servers tell only how they stand now: for what moved them give the logs of each"
                     + " node, catamaran explain NODE/logs...";
 
     Explained {
@@ -45,6 +47,17 @@ record Explained(
             notes.add(NO_HISTORY);
         }
         return new Explained(List.of(), live, sorted(new LiveRules(live).findings()), notes);
+    }
+
+    /** The same with the cluster's context path in what the findings tell to call. */
+    Explained in(ClusterAccess access) {
+        UnaryOperator<String> rewrite =
+                text -> text.replace("/nacos/v1/", access.path("/nacos/v1/"));
+        return new Explained(
+                stories,
+                live,
+                findings.stream().map(one -> one.withPaths(rewrite)).toList(),
+                notes);
     }
 
     /** The same with more findings. */
@@ -90,6 +103,11 @@ record Explained(
                 .flatMap(spoken -> spoken.moves().stream())
                 .forEach(move -> moves.putIfAbsent(move.revision(), move));
         return List.copyOf(moves.values());
+    }
+
+    /** Whether everything that was named could be looked at. */
+    boolean isComplete() {
+        return findings.stream().noneMatch(Gaps::isGap);
     }
 
     /** True if something is worse than worth knowing. */

@@ -18,7 +18,8 @@ final class ExplainedJson {
     static String of(Explained explained) {
         JsonMapper mapper = JsonMapper.builder().build();
         ObjectNode json = mapper.createObjectNode();
-        json.put("needsAction", explained.needsAction());
+        json.put("needsAction", explained.needsAction() || !explained.isComplete());
+        json.put("complete", explained.isComplete());
         ArrayNode timeline = json.putArray("timeline");
         for (NodeStory story : explained.stories()) {
             for (Entry entry : story.entries()) {

@@ -39,6 +39,9 @@ final class ExplainedText {
         }
         explained.findings().forEach(finding -> finding(text, finding));
         explained.notes().forEach(note -> line(text, "note: " + note));
+        if (!explained.isComplete()) {
+            line(text, "This answer is incomplete: see what was not read or reached above.");
+        }
         return text.toString();
     }
 
@@ -52,10 +55,11 @@ final class ExplainedText {
         rows.sort(Comparator.comparing(row -> row.entry().first()));
         line(text, "");
         line(text, "Timeline (clocks of the servers)");
-        rows.stream().limit(MAX_TIMELINE).forEach(row -> row(text, row));
-        if (rows.size() > MAX_TIMELINE) {
-            line(text, "  … " + (rows.size() - MAX_TIMELINE) + " more; see --json");
+        int older = Math.max(0, rows.size() - MAX_TIMELINE);
+        if (older > 0) {
+            line(text, "  … " + older + " older events; see --json");
         }
+        rows.stream().skip(older).forEach(row -> row(text, row));
     }
 
     private static void row(StringBuilder text, Row row) {
@@ -109,7 +113,15 @@ final class ExplainedText {
                                                                                         ? "in 2.X"
                                                                                         : "in 1.X")
                                                                 .orElse("answers")));
-        line(text, node.address() + "  " + node.version().orElse("version unknown") + "  " + state);
+        String mode = node.deployment().standalone() ? ", standalone" : "";
+        line(
+                text,
+                node.address()
+                        + "  "
+                        + node.version().orElse("version unknown")
+                        + "  "
+                        + state
+                        + mode);
         node.reasons().ifPresent(spoken -> spoken(text, spoken));
     }
 
@@ -169,7 +181,8 @@ final class ExplainedText {
                 return changed.triggers().stream()
                         .anyMatch(m -> m.version().isEmpty() || !"UP".equals(m.state()));
             }
-            return true;
+            return !(event instanceof NodeEvent.LegacyLed
+                    || event instanceof NodeEvent.GroupOpened);
         }
 
         static String of(NodeEvent event) {

@@ -1,7 +1,10 @@
 package dev.catamaran.tool.explain;
 
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One cause that was found, for an operator to read and for a program to act on.
@@ -30,6 +33,44 @@ record Finding(
     Finding {
         evidence = List.copyOf(evidence);
         remedy = List.copyOf(remedy);
+    }
+
+    /**
+     * This finding as a warning about the past, if the logs show that it has ended.
+     *
+     * @param end when they first show that
+     */
+    Finding endedAt(Optional<LocalDateTime> end) {
+        return end.map(
+                        at ->
+                                new Finding(
+                                        id,
+                                        Severity.WARNING,
+                                        incident,
+                                        node,
+                                        when,
+                                        what + "; this was over by " + Times.of(at),
+                                        why,
+                                        evidence,
+                                        List.of(
+                                                "check that no record was lost meanwhile: catamaran"
+                                                        + " verify http://NODE1:8848"
+                                                        + " http://NODE2:8848")))
+                .orElse(this);
+    }
+
+    /** This finding with the paths in its evidence and remedy rewritten. */
+    Finding withPaths(UnaryOperator<String> rewrite) {
+        return new Finding(
+                id,
+                severity,
+                incident,
+                node,
+                when,
+                what,
+                why,
+                evidence.stream().map(rewrite).toList(),
+                remedy.stream().map(rewrite).toList());
     }
 
     /** Ordered from bad to harmless. */

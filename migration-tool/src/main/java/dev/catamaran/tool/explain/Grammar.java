@@ -3,9 +3,12 @@ package dev.catamaran.tool.explain;
 import dev.catamaran.tool.explain.NodeEvent.Booted;
 import dev.catamaran.tool.explain.NodeEvent.DoubleWriteClosed;
 import dev.catamaran.tool.explain.NodeEvent.GroupLeader;
+import dev.catamaran.tool.explain.NodeEvent.GroupOpened;
 import dev.catamaran.tool.explain.NodeEvent.HealthyListChanged;
 import dev.catamaran.tool.explain.NodeEvent.JoinFailed;
+import dev.catamaran.tool.explain.NodeEvent.LegacyElection;
 import dev.catamaran.tool.explain.NodeEvent.LegacyLeader;
+import dev.catamaran.tool.explain.NodeEvent.LegacyLed;
 import dev.catamaran.tool.explain.NodeEvent.LegacyLoaded;
 import dev.catamaran.tool.explain.NodeEvent.LegacyNoLeader;
 import dev.catamaran.tool.explain.NodeEvent.LegacyStopped;
@@ -15,11 +18,13 @@ import dev.catamaran.tool.explain.NodeEvent.NotInConfiguration;
 import dev.catamaran.tool.explain.NodeEvent.ReadRefused;
 import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
 import dev.catamaran.tool.explain.NodeEvent.StartFailed;
+import dev.catamaran.tool.explain.NodeEvent.StartSucceeded;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
 import dev.catamaran.tool.explain.NodeEvent.UpgradeChecked;
 import dev.catamaran.tool.explain.NodeEvent.WentDown;
 import dev.catamaran.tool.explain.NodeEvent.WentUp;
 import dev.catamaran.tool.explain.NodeEvent.WriteRefused;
+import dev.catamaran.tool.explain.logs.LogLine;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +58,7 @@ final class Grammar {
     static Optional<NodeEvent> read(LogLine line) {
         String message = line.message();
         if (message.startsWith(MEMBERS_CHANGED)) {
-            return Optional.of(membersChanged(message));
+            return isWhole(message) ? Optional.of(membersChanged(message)) : Optional.empty();
         }
         for (Map.Entry<String, NodeEvent> fixed : FIXED.entrySet()) {
             if (message.startsWith(fixed.getKey())) {
@@ -69,6 +74,11 @@ final class Grammar {
             }
         }
         return Optional.empty();
+    }
+
+    /** A member event that was cut off would pass for a shorter list. */
+    private static boolean isWhole(String message) {
+        return message.chars().map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum() <= 0;
     }
 
     /** A server prints its list of alive members on every member event, changed or not. */
@@ -88,6 +98,13 @@ final class Grammar {
         lines.put("Disable Double write, stop and clean", new DoubleWriteClosed());
         lines.put("Check double write closed", new DoubleWriteClosed());
         lines.put("[IS LEADER] no leader is available now", new LegacyNoLeader());
+        lines.put("leader timeout, start voting", new LegacyElection());
+        lines.put("[RAFT] make remote as leader", new LegacyLed());
+        lines.put("[RAFT] received beat with", new LegacyLed());
+        lines.put("[RAFT] send beat with", new LegacyLed());
+        lines.put("data added/updated, key=", new LegacyLed());
+        lines.put("data updated, key:", new LegacyLed());
+        lines.put("Nacos started successfully", new StartSucceeded());
         lines.put("Raft put failed", new WriteRefused());
         lines.put("start to close old raft protocol", new LegacyStopped());
         lines.put("Failed to join the cluster, retry", new JoinFailed());
@@ -133,6 +150,17 @@ final class Grammar {
                         "Node <([^/>]+)/([^>]+)> can't do preVote as it is not in conf"
                                 + " .*?conf=([^\\s]*?), oldConf="),
                 m -> new NotInConfiguration(m.group(1), m.group(2), list(m.group(3))));
+        forms.put(
+                Pattern.compile(
+                        "^Node <([^/>]+)/([^>]+)> become leader of group, term=(\\d{1,18})"),
+                m ->
+                        new GroupLeader(
+                                m.group(1),
+                                Optional.of(m.group(2)),
+                                Optional.of(Long.valueOf(m.group(3)))));
+        forms.put(
+                Pattern.compile("^Node <([^/>]+)/([^>]+)> init, term=.*? conf=(\\S*?), oldConf="),
+                m -> new GroupOpened(m.group(1), list(m.group(3)).contains(m.group(2))));
         forms.put(
                 Pattern.compile("receive invalid redirect request from peer (\\S+)"),
                 m -> new RedirectRefused(m.group(1)));

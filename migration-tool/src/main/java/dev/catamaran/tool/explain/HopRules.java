@@ -4,12 +4,15 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.Finding.Severity;
 import dev.catamaran.tool.path.PathPlanner;
 import dev.catamaran.tool.path.Situation;
+import dev.catamaran.tool.path.VersionRange;
 import dev.catamaran.tool.path.Way;
 import dev.catamaran.tool.path.Way.Kind;
 import dev.catamaran.tool.path.Way.Stop;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -19,10 +22,17 @@ final class HopRules {
     /** Nothing is lost by it. */
     private static final String THERE_ALREADY = "same-version";
 
+    private static final MemberVersion WITHOUT_DOUBLE_WRITE = new MemberVersion(2, 1, 0, "2.1.0");
+
     private HopRules() {}
 
-    static List<Finding> findings(List<LiveNode> live, MemberVersion to) {
-        boolean embedded = live.stream().anyMatch(n -> n.groups().containsKey("nacos_config"));
+    static List<Finding> findings(List<LiveNode> live, VersionRange to) {
+        boolean standalone = live.stream().allMatch(node -> node.deployment().standalone());
+        Situation.Storage storage =
+                live.stream()
+                        .map(node -> node.deployment().storage())
+                        .min(Comparator.naturalOrder())
+                        .orElse(Situation.Storage.UNKNOWN);
         Map<String, MemberVersion> versions = new TreeMap<>();
         live.stream()
                 .filter(node -> node.reasons().isEmpty())
@@ -32,26 +42,66 @@ final class HopRules {
         live.stream()
                 .filter(node -> node.trouble().isEmpty() && node.reasons().isEmpty())
                 .filter(node -> node.version().flatMap(MemberVersion::parse).isEmpty())
-                .map(node -> untold(node, to))
+                .map(node -> untold(node, to.newest()))
                 .forEach(found::add);
         for (MemberVersion from : versions.values()) {
             Situation situation =
                     new Situation(
-                            from,
+                            VersionRange.of(from),
                             to,
                             live.size(),
-                            embedded ? Situation.Storage.EMBEDDED : Situation.Storage.UNKNOWN,
+                            standalone,
+                            storage,
                             OptionalLong.empty());
             for (Way way : PathPlanner.plan(situation)) {
-                if (way.kind() != Kind.PARALLEL) {
+                if (way.kind() == Kind.ROLLING || way.kind() == Kind.DIRECT) {
                     way.stops().stream()
                             .filter(stop -> !stop.id().equals(THERE_ALREADY))
                             .map(stop -> finding(situation, way.kind(), stop))
                             .forEach(found::add);
                 }
             }
+            preconditions(situation).ifPresent(found::add);
+        }
+        if (to.newest().compareTo(WITHOUT_DOUBLE_WRITE) >= 0) {
+            live.stream()
+                    .filter(node -> node.upgrade().filter(u -> !u.upgraded()).isPresent())
+                    .map(node -> notUpgraded(node, to))
+                    .forEach(found::add);
         }
         return found;
+    }
+
+    private static Optional<Finding> preconditions(Situation s) {
+        List<String> checks = PathPlanner.preconditions(s);
+        if (checks.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Finding(
+                        "planned-preconditions",
+                        Severity.NOTE,
+                        0,
+                        "",
+                        "planned",
+                        "releases from " + s.from() + " to " + s.to() + " need preparation",
+                        "none of this can be seen from outside, so none of it was checked",
+                        List.of(),
+                        checks.stream().map(check -> "see to it that " + check).toList()));
+    }
+
+    private static Finding notUpgraded(LiveNode node, VersionRange to) {
+        return new Finding(
+                "planned-hop-not-upgraded",
+                Severity.OUTAGE,
+                10,
+                node.address(),
+                "planned",
+                "it still serves from its 1.x model, which " + to.text() + " does not read",
+                "2.1 reads it only with nacos.core.support.upgrade.from.1x=true, and later releases"
+                        + " never",
+                List.of("upgraded=false"),
+                List.of("wait until every node shows upgraded=true, then close the double write"));
     }
 
     /** Silence about a hop that nobody could judge would pass for a free way. */

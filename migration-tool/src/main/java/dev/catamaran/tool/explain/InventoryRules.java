@@ -1,6 +1,7 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.Finding.Severity;
+import dev.catamaran.tool.path.Situation.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,7 +15,7 @@ final class InventoryRules {
 
     static List<Finding> findings(List<LiveNode> live, SortedMap<String, Integer> clients) {
         List<Finding> found = new ArrayList<>();
-        if (live.stream().anyMatch(node -> node.groups().containsKey("nacos_config"))) {
+        if (live.stream().anyMatch(node -> node.deployment().storage() == Storage.EMBEDDED)) {
             found.add(storage());
         }
         if (!clients.isEmpty()) {
@@ -30,9 +31,9 @@ final class InventoryRules {
                 11,
                 "",
                 NOW,
-                "the servers keep the configurations themselves, in the raft group nacos_config",
-                "there is no external database: the configurations are lost with the homes of a"
-                        + " majority, and only real servers vote in that group",
+                "the servers keep the configurations themselves, in Derby",
+                "there is no external database: the configurations are lost with the homes, and in"
+                        + " a cluster only Nacos servers vote in their raft group nacos_config",
                 List.of(),
                 List.of(
                         "back up the configurations before any hop, and replace no server by a"
@@ -47,8 +48,8 @@ final class InventoryRules {
                 0,
                 "",
                 NOW,
-                all + " connections of clients of 2.x or later",
-                "clients of 1.x call over HTTP and are not counted by servers",
+                all + " clients are connected",
+                "clients of 1.x call over HTTP, and Nacos servers do not count them",
                 clients.entrySet().stream()
                         .map(one -> one.getKey() + ": " + one.getValue())
                         .toList(),

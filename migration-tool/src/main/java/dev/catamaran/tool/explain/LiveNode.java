@@ -1,6 +1,8 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.NodeEvent.Member;
+import dev.catamaran.tool.path.Situation.Storage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param groups its view of its raft groups
  * @param upgrade its upgrade metrics; only 2.0.2 to 2.1.2 have them
  * @param reasons what our own members say about themselves; empty for real servers
+ * @param deployment how it is run and reached
  */
 record LiveNode(
         String address,
@@ -23,7 +26,8 @@ record LiveNode(
         List<Member> members,
         Map<String, Group> groups,
         Optional<Upgrade> upgrade,
-        Optional<Spoken> reasons) {
+        Optional<Spoken> reasons,
+        Deployment deployment) {
 
     LiveNode {
         members = List.copyOf(members);
@@ -57,7 +61,44 @@ record LiveNode(
                 List.of(),
                 Map.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Deployment.UNKNOWN);
+    }
+
+    /** Whether it answers at another address than the one by which its cluster knows it. */
+    boolean isMapped() {
+        return !listedAs().equals(address);
+    }
+
+    /** The same server, which also answers at another address. */
+    LiveNode withAlias(String alias) {
+        List<String> aliases = new ArrayList<>(deployment.aliases());
+        aliases.add(alias);
+        return new LiveNode(
+                address,
+                trouble,
+                version,
+                members,
+                groups,
+                upgrade,
+                reasons,
+                new Deployment(deployment.standalone(), deployment.storage(), aliases));
+    }
+
+    /**
+     * How a server is run and reached.
+     *
+     * @param standalone whether it was started in standalone mode
+     * @param storage where its configurations are
+     * @param aliases other addresses at which it answered: a host name, a port mapping, a balancer
+     */
+    record Deployment(boolean standalone, Storage storage, List<String> aliases) {
+
+        static final Deployment UNKNOWN = new Deployment(false, Storage.UNKNOWN, List.of());
+
+        Deployment {
+            aliases = List.copyOf(aliases);
+        }
     }
 
     /**
@@ -106,6 +147,7 @@ record LiveNode(
      * @param raft what {@code /catamaran/v1/raft} says in words; empty from an older member
      * @param troubles what it finds wrong there with the groups that members of ours are in
      * @param differing where copies differ by {@code /catamaran/v1/copies}, one line each
+     * @param problems stored records that it cannot read or convert
      */
     record Spoken(
             String phase,
@@ -115,7 +157,8 @@ record LiveNode(
             List<Moved> moves,
             String raft,
             List<GroupTrouble> troubles,
-            List<String> differing) {
+            List<String> differing,
+            RecordProblems problems) {
 
         Spoken {
             troubles = List.copyOf(troubles);

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.tool.explain.LiveNode.Deployment;
 import dev.catamaran.tool.explain.LiveNode.Foretold;
 import dev.catamaran.tool.explain.LiveNode.Group;
 import dev.catamaran.tool.explain.LiveNode.Moved;
@@ -8,11 +9,13 @@ import dev.catamaran.tool.explain.LiveNode.SpokenReason;
 import dev.catamaran.tool.explain.LiveNode.Standing;
 import dev.catamaran.tool.explain.LiveNode.Upgrade;
 import dev.catamaran.tool.explain.NodeEvent.Member;
+import dev.catamaran.tool.path.Situation.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -65,12 +68,13 @@ final class LiveReader {
             URI next = waiting.poll();
             LiveNode node = one(next);
             known.put(next.getAuthority(), node);
-            for (Member member : node.members()) {
+            // the address that a standalone server gives itself may be another server's from here
+            for (Member member :
+                    node.deployment().standalone() ? List.<Member>of() : node.members()) {
                 if (seen.add(member.address())) {
                     String address = member.address();
                     try {
-                        waiting.add(
-                                new URI(next.getScheme() + "://" + address).parseServerAuthority());
+                        waiting.add(listed(next.getScheme(), address));
                     } catch (URISyntaxException e) {
                         known.put(
                                 address,
@@ -79,7 +83,46 @@ final class LiveReader {
                 }
             }
         }
-        return List.copyOf(known.values());
+        return eachOnce(known);
+    }
+
+    private static URI listed(String scheme, String address) throws URISyntaxException {
+        URI uri = new URI(scheme + "://" + address);
+        // URI takes no host name with an underscore, which Compose gives to containers
+        return address.matches("[\\w.-]+:\\d{1,5}") ? uri : uri.parseServerAuthority();
+    }
+
+    /** Keeps a server under its listed address if it answers there, else under the one given. */
+    private static List<LiveNode> eachOnce(Map<String, LiveNode> known) {
+        Map<String, LiveNode> once = new LinkedHashMap<>(known);
+        for (LiveNode node : known.values()) {
+            if (!node.isMapped()) {
+                continue;
+            }
+            Optional<LiveNode> same =
+                    once.values().stream()
+                            .filter(
+                                    other ->
+                                            !other.address().equals(node.address())
+                                                    && isSame(node, other))
+                            .min(Comparator.comparing(LiveNode::isMapped));
+            if (same.isPresent()) {
+                once.remove(node.address());
+                once.put(same.get().address(), same.get().withAlias(node.address()));
+            }
+            once.computeIfPresent(
+                    node.listedAs(),
+                    (address, listed) -> listed.trouble().isPresent() ? null : listed);
+        }
+        return List.copyOf(once.values());
+    }
+
+    /** Standalone servers in networks of their own may all give themselves one address. */
+    private static boolean isSame(LiveNode one, LiveNode other) {
+        return other.trouble().isEmpty()
+                && !(one.deployment().standalone() && other.isMapped())
+                && one.listedAs().equals(other.listedAs())
+                && one.version().equals(other.version());
     }
 
     private LiveNode one(URI base) {
@@ -138,7 +181,9 @@ final class LiveReader {
                                 moves(base),
                                 text(raft, "answer"),
                                 GroupRules.troubles(raft),
-                                differing(base))));
+                                differing(base),
+                                RecordProblems.of(status.path("recordProblems")))),
+                Deployment.UNKNOWN);
     }
 
     private List<String> differing(URI base) throws IOException {
@@ -261,20 +306,51 @@ final class LiveReader {
         } else {
             members.addAll(membersBefore13(base));
         }
-        Optional<Answer> state = get(base, "/nacos/v1/console/server/state");
-        if (state.isPresent() && !text(state.get().body(), "version").isEmpty()) {
-            version = optional(text(state.get().body(), "version"));
+        JsonNode state =
+                get(base, "/nacos/v1/console/server/state")
+                        .map(Answer::body)
+                        .orElse(json.nullNode());
+        if (!text(state, "version").isEmpty()) {
+            version = optional(text(state, "version"));
         }
         Optional<Upgrade> upgrade =
                 get(base, "/nacos/v1/ns/upgrade/ops/metrics?json=true")
                         .filter(answer -> answer.body().has("upgraded"))
                         .map(answer -> upgrade(answer.body()));
         return new LiveNode(
-                address, Optional.empty(), version, members, groups, upgrade, Optional.empty());
+                address,
+                Optional.empty(),
+                version,
+                members,
+                groups,
+                upgrade,
+                Optional.empty(),
+                deployment(state, groups));
+    }
+
+    /** The mode's field was renamed in 2.3; older servers do not tell their database. */
+    private static Deployment deployment(JsonNode state, Map<String, Group> groups) {
+        boolean standalone =
+                List.of(text(state, "standalone_mode"), text(state, "startup_mode"))
+                        .contains("standalone");
+        String platform = text(state, "datasource_platform");
+        Storage storage = Storage.UNKNOWN;
+        if (groups.containsKey("nacos_config")
+                || platform.equals("derby")
+                || (standalone && platform.isEmpty() && state.has("datasource_platform"))) {
+            storage = Storage.EMBEDDED;
+        } else if (!platform.isEmpty()) {
+            storage = Storage.EXTERNAL;
+        }
+        return new Deployment(standalone, storage, List.of());
     }
 
     /** Servers of 1.0 to 1.2 tell their list in the naming module only. */
     private List<Member> membersBefore13(URI base) throws IOException {
+        String self =
+                get(base, "/nacos/v1/ns/raft/peer")
+                        .flatMap(answer -> optional(text(answer.body(), "ip")))
+                        .orElse(base.getAuthority());
         return get(base, "/nacos/v1/ns/operator/servers").stream()
                 .flatMap(answer -> answer.body().path("servers").valueStream())
                 .filter(server -> server.has("key"))
@@ -285,7 +361,7 @@ final class LiveReader {
                                         server.path("alive").asBoolean(false) ? "UP" : "DOWN",
                                         Optional.empty(),
                                         Optional.empty(),
-                                        text(server, "key").equals(base.getAuthority())))
+                                        text(server, "key").equals(self)))
                 .toList();
     }
 
@@ -301,9 +377,12 @@ final class LiveReader {
     }
 
     private static String address(JsonNode node) {
-        return node.has("address")
-                ? text(node, "address")
-                : text(node, "ip") + ":" + node.path("port").asInt(0);
+        String address =
+                node.has("address")
+                        ? text(node, "address")
+                        : text(node, "ip") + ":" + node.path("port").asInt(0);
+        // an IPv6 address that cluster.conf has without brackets
+        return address.replaceFirst("^([\\p{XDigit}]*:[\\p{XDigit}:.]*):(\\d+)$", "[$1]:$2");
     }
 
     private static Member member(JsonNode node, String self) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the answers of a running cluster tell about why it is where it is. Pure. */
 final class LiveRules {
@@ -32,7 +33,11 @@ final class LiveRules {
         Optional<Finding> lost = majorityLost();
         lost.ifPresent(found::add);
         for (LiveNode node : nodes) {
-            node.trouble().ifPresent(trouble -> found.add(silent(node, trouble, lost.isPresent())));
+            Optional<LiveNode> witness = seenUpBy(node);
+            witness.ifPresent(mapped -> found.add(Gaps.unreached(node, mapped)));
+            node.trouble()
+                    .filter(trouble -> witness.isEmpty())
+                    .ifPresent(trouble -> found.add(silent(node, trouble, lost.isPresent())));
             if (node.tellsNothing()) {
                 found.add(noServer(node));
             }
@@ -40,13 +45,34 @@ final class LiveRules {
         modesSplit().ifPresent(found::add);
         listsDiffer().ifPresent(found::add);
         for (LiveNode node : nodes) {
-            node.upgrade().ifPresent(upgrade -> upgrading(node, upgrade, found));
+            // a standalone server has no double write, whatever its switch says
+            node.upgrade()
+                    .filter(upgrade -> !node.deployment().standalone())
+                    .ifPresent(upgrade -> upgrading(node, upgrade, found));
             raft(node, found);
         }
         found.addAll(OwnRules.findings(nodes));
         found.addAll(GroupRules.findings(nodes));
+        found.addAll(RecordProblems.findings(nodes));
         foretold(found);
         return found;
+    }
+
+    /**
+     * A server that lists this silent one as UP, and is itself reached only through a mapping: the
+     * silence then comes from the network between the tool and the cluster.
+     */
+    private Optional<LiveNode> seenUpBy(LiveNode silent) {
+        return nodes.stream()
+                .filter(node -> silent.trouble().isPresent() && node.isMapped())
+                .filter(
+                        node ->
+                                node.members().stream()
+                                        .anyMatch(
+                                                m ->
+                                                        m.address().equals(silent.address())
+                                                                && m.state().equals("UP")))
+                .findFirst();
     }
 
     /** Each once, whichever of our members says it. */
@@ -76,10 +102,25 @@ final class LiveRules {
     private Optional<Finding> majorityLost() {
         List<String> silent =
                 nodes.stream()
-                        .filter(node -> node.trouble().isPresent())
+                        .filter(node -> node.trouble().isPresent() && seenUpBy(node).isEmpty())
                         .map(LiveNode::address)
+                        // behind mappings a silent member is there by both of its addresses
+                        .filter(
+                                address ->
+                                        nodes.stream().noneMatch(LiveNode::isMapped)
+                                                || isListed(address))
                         .toList();
-        long all = nodes.stream().map(LiveNode::listedAs).distinct().count();
+        long all =
+                Stream.concat(
+                                silent.stream(),
+                                nodes.stream()
+                                        .filter(
+                                                node ->
+                                                        node.trouble().isEmpty()
+                                                                || seenUpBy(node).isPresent())
+                                        .map(LiveNode::listedAs))
+                        .distinct()
+                        .count();
         long answer = all - silent.size();
         return answer == 0 || answer > all / 2
                 ? Optional.empty()
@@ -104,6 +145,12 @@ final class LiveRules {
                                         "take none of them out of the lists before a majority"
                                                 + " answers; if their disks are gone for good:"
                                                 + " catamaran rebuild plan")));
+    }
+
+    private boolean isListed(String address) {
+        return nodes.stream()
+                .flatMap(node -> node.members().stream())
+                .anyMatch(member -> member.address().equals(address));
     }
 
     private static Finding silent(LiveNode node, String trouble, boolean lost) {
@@ -137,8 +184,9 @@ final class LiveRules {
                 "nothing was found out about it, so nothing was found wrong either",
                 List.of("/nacos/v1/console/server/state, /nacos/v1/core/cluster/nodes"),
                 List.of(
-                        "check the port (8848) and that the context path is /nacos; a proxy in"
-                                + " between must pass both"));
+                        "check the port (8848), and name a context path other than /nacos in the"
+                            + " address: http://HOST:8848/PATH; a proxy in between must pass both",
+                        "Nacos 3.x has these calls switched off by default, and is not examined"));
     }
 
     private Optional<Finding> modesSplit() {
@@ -279,7 +327,7 @@ final class LiveRules {
                 clauses,
                 List.of(
                         "where others are in 2.X already it waits for flags that they no longer"
-                                + " send. The way out, rehearsed on three real 2.0.4 servers: with"
+                                + " send. The way out, rehearsed on three Nacos 2.0.4 servers: with"
                                 + " every other member up, stop this node, back its home up, set"
                                 + " upgraded=true in its data/upgrade.state, start it",
                         "services that never balance have persistent and ephemeral instances, or"

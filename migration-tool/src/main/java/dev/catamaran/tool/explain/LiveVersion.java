@@ -1,6 +1,7 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.path.Situation.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -11,14 +12,16 @@ import java.util.Optional;
  *
  * @param version of the server; empty for those that tell none (below 1.3) or do not answer
  * @param members how many are in its list, 0 if it shows none
- * @param embedded whether its configuration lives in the servers, by its group nacos_config
+ * @param storage where its configuration lives
+ * @param standalone whether it runs in standalone mode
  * @param trouble why it could not be asked
  * @param listRefused whether it wants a login for its list, which also tells the storage
  */
 public record LiveVersion(
         Optional<String> version,
         int members,
-        boolean embedded,
+        Storage storage,
+        boolean standalone,
         Optional<String> trouble,
         boolean listRefused) {
 
@@ -36,7 +39,8 @@ public record LiveVersion(
             return new LiveVersion(
                     node.version(),
                     node.members().size(),
-                    node.groups().containsKey("nacos_config"),
+                    node.deployment().storage(),
+                    node.deployment().standalone(),
                     node.trouble(),
                     http.wasRefused(base, LiveReader.MEMBER_LIST));
         }

@@ -34,7 +34,7 @@ final class ModeRules {
                             + " out of cluster.conf on every node, before you restart any node",
                     "compare the records of the nodes: catamaran verify http://NODE1:8848"
                             + " http://NODE2:8848",
-                    "it does not heal by itself. The way out, rehearsed on three real 2.0.4"
+                    "it does not heal by itself. The way out, rehearsed on three Nacos 2.0.4"
                         + " servers: with every other member up and in 2.X, stop this node, back"
                         + " its home up, set upgraded=true in its data/upgrade.state, start it; it"
                         + " then comes up in 2.X and takes the records from the raft groups",
@@ -51,8 +51,9 @@ final class ModeRules {
     List<Finding> findings() {
         List<Finding> found = new ArrayList<>();
         for (Entry down : story.all(WentDown.class)) {
-            found.add(fellBack(down));
-            deadRaft(down).ifPresent(found::add);
+            Optional<LocalDateTime> up = story.upgradedAfter(down.first());
+            found.add(fellBack(down).endedAt(up));
+            deadRaft(down).map(finding -> finding.endedAt(up)).ifPresent(found::add);
         }
         found.addAll(quietFallBacks());
         found.addAll(waits());
@@ -151,7 +152,7 @@ final class ModeRules {
                         changed.triggers().stream().filter(ModeRules::isOneFour).toList();
                 if (!old.isEmpty()) {
                     up = false;
-                    found.add(quiet(entry, old));
+                    found.add(quiet(entry, old).endedAt(story.upgradedAfter(entry.last())));
                 }
             }
         }
@@ -184,7 +185,10 @@ final class ModeRules {
             boolean ends = entry.event() instanceof WentUp || entry.event() instanceof Booted;
             if (ends && begun != null && shown != null) {
                 boolean up = entry.event() instanceof WentUp;
+                Optional<LocalDateTime> over =
+                        up ? Optional.empty() : story.upgradedAfter(shown.last());
                 waited(begun, up ? entry.first() : shown.last(), checks, shown, up)
+                        .map(finding -> finding.endedAt(over))
                         .ifPresent(found::add);
                 begun = null;
                 checks = 0;

@@ -56,6 +56,12 @@ sealed interface NodeEvent {
     /** The 1.x raft had no leader when somebody asked. */
     record LegacyNoLeader() implements NodeEvent {}
 
+    /** It heard from no leader of the 1.x raft, and began an election. */
+    record LegacyElection() implements NodeEvent {}
+
+    /** It followed or led the 1.x raft, which therefore had a leader. */
+    record LegacyLed() implements NodeEvent {}
+
     /** A write of a persistent record was refused. */
     record WriteRefused() implements NodeEvent {}
 
@@ -68,6 +74,12 @@ sealed interface NodeEvent {
     /** A JRaft group has this leader; empty for none. */
     record GroupLeader(String group, Optional<String> leader, Optional<Long> term)
             implements NodeEvent {}
+
+    /** It opened a JRaft group; {@code voter} tells whether the stored configuration names it. */
+    record GroupOpened(String group, boolean voter) implements NodeEvent {}
+
+    /** It finished starting. */
+    record StartSucceeded() implements NodeEvent {}
 
     /** It cannot even ask for votes, as its own address is not in the group's configuration. */
     record NotInConfiguration(String group, String self, List<String> configuration)

@@ -129,7 +129,7 @@ final class OwnRules {
                             "",
                             NOW,
                             "members show each other the pair 'serverIdentity: security'",
-                            "real servers were delivered with it, and everybody knows it: on a"
+                            "Nacos servers were delivered with it, and everybody knows it: on a"
                                     + " machine of a member, any program passes for one",
                             known,
                             List.of(

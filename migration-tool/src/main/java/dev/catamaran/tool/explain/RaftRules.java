@@ -2,6 +2,7 @@ package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.Finding.Severity;
 import dev.catamaran.tool.explain.NodeEvent.GroupLeader;
+import dev.catamaran.tool.explain.NodeEvent.GroupOpened;
 import dev.catamaran.tool.explain.NodeEvent.JoinFailed;
 import dev.catamaran.tool.explain.NodeEvent.LegacyLeader;
 import dev.catamaran.tool.explain.NodeEvent.LegacyLoaded;
@@ -12,13 +13,18 @@ import dev.catamaran.tool.explain.NodeEvent.NotInConfiguration;
 import dev.catamaran.tool.explain.NodeEvent.ReadRefused;
 import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
 import dev.catamaran.tool.explain.NodeEvent.StartFailed;
+import dev.catamaran.tool.explain.NodeEvent.StartSucceeded;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
 import dev.catamaran.tool.explain.NodeEvent.WriteRefused;
+import java.time.Duration;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What one server's log tells about the rafts it takes part in. */
 final class RaftRules {
@@ -28,6 +34,14 @@ final class RaftRules {
      * minute can write is told.
      */
     private static final long LARGE_JUMP = 1_000;
+
+    /** A failing server still names its last leader; no restart is as quick as this. */
+    private static final Duration RESTART = Duration.ofSeconds(10);
+
+    /** Heartbeats are forwarded every 5 s, so a lasting disagreement is never silent so long. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+
+    private static final Pattern GROUP = Pattern.compile("(?:Node <|raft[/\\\\])(\\w+)");
 
     private final NodeStory story;
 
@@ -42,11 +56,35 @@ final class RaftRules {
         refusedWrites().ifPresent(found::add);
         found.addAll(termJumps());
         found.addAll(leaderless());
+        new LegacyElections(story).finding().ifPresent(found::add);
         emptyStart().ifPresent(found::add);
-        simple(JoinFailed.class).ifPresent(e -> found.add(joinFailed(e)));
-        simple(RedirectRefused.class).ifPresent(e -> found.add(redirected(e)));
-        simple(StoreFailed.class).ifPresent(e -> found.add(storeFailed(e)));
-        simple(StartFailed.class).ifPresent(e -> found.add(startFailed(e)));
+        story.latest(JoinFailed.class)
+                .map(e -> joinFailed(e).endedAt(story.firstAfter(e.last(), RaftRules::isLeader)))
+                .ifPresent(found::add);
+        story.latest(RedirectRefused.class)
+                .map(e -> redirected(e).endedAt(quietSince(e)))
+                .ifPresent(found::add);
+        storeFailed().ifPresent(found::add);
+        story.latest(StartFailed.class)
+                .map(
+                        e ->
+                                startFailed(e)
+                                        .endedAt(
+                                                story.firstAfter(
+                                                                e.last(),
+                                                                event ->
+                                                                        event
+                                                                                instanceof
+                                                                                StartSucceeded)
+                                                        .or(
+                                                                () ->
+                                                                        story.firstAfter(
+                                                                                e.last()
+                                                                                        .plus(
+                                                                                                RESTART),
+                                                                                RaftRules
+                                                                                        ::isLeader))))
+                .ifPresent(found::add);
         return found;
     }
 
@@ -54,43 +92,75 @@ final class RaftRules {
         return story.all(kind).stream().findFirst();
     }
 
+    private static boolean isLeader(NodeEvent event) {
+        return event instanceof GroupLeader group && group.leader().isPresent();
+    }
+
+    private Optional<LocalDateTime> quietSince(Entry entry) {
+        return Optional.of(entry.last().plus(QUIET)).filter(story.end()::isAfter);
+    }
+
+    /** When a group that did not know this server's address worked again. */
+    private Optional<LocalDateTime> readdressed(Entry entry) {
+        String group = ((NotInConfiguration) entry.event()).group();
+        return story.firstAfter(
+                entry.last(),
+                event ->
+                        event.equals(new GroupOpened(group, true))
+                                || (event instanceof GroupLeader led
+                                        && isLeader(led)
+                                        && led.group().equals(group)));
+    }
+
+    /** Only the newest address counts, and only the groups that still wait, if any does. */
     private List<Finding> addressChanged() {
+        Optional<Entry> newest = story.latest(NotInConfiguration.class);
+        if (newest.isEmpty()) {
+            return List.of();
+        }
+        String self = ((NotInConfiguration) newest.get().event()).self();
         Map<String, Entry> byGroup = new LinkedHashMap<>();
         for (Entry entry : story.all(NotInConfiguration.class)) {
-            byGroup.putIfAbsent(((NotInConfiguration) entry.event()).group(), entry);
+            NotInConfiguration event = (NotInConfiguration) entry.event();
+            if (event.self().equals(self)) {
+                byGroup.merge(event.group(), entry, Entry::later);
+            }
         }
-        if (byGroup.isEmpty()) {
-            return List.of();
+        if (byGroup.values().stream().anyMatch(entry -> readdressed(entry).isEmpty())) {
+            byGroup.values().removeIf(entry -> readdressed(entry).isPresent());
         }
         Entry first = byGroup.values().iterator().next();
         NotInConfiguration told = (NotInConfiguration) first.event();
         return List.of(
                 new Finding(
-                        "address-changed",
-                        Severity.OUTAGE,
-                        1,
-                        told.self(),
-                        Times.of(first),
-                        "no election in "
-                                + String.join(", ", byGroup.keySet())
-                                + ": this server's raft address "
-                                + told.self()
-                                + " is not in the stored configuration "
-                                + String.join(",", told.configuration()),
-                        "JRaft keeps its members in its own log; after an address change it waits"
-                                + " for members that no longer exist",
-                        byGroup.values().stream()
-                                .map(
-                                        e ->
-                                                e.place()
-                                                        + ": can't do preVote, "
-                                                        + ((NotInConfiguration) e.event()).group())
-                                .toList(),
-                        List.of(
-                                "do not delete data/protocol: it holds every persistent service",
-                                "stop the node(s), then: catamaran rebuild here HOME (one node), or"
-                                        + " catamaran rebuild plan --map OLD=NEW HOME... --out PLAN"
-                                        + " (several)")));
+                                "address-changed",
+                                Severity.OUTAGE,
+                                1,
+                                told.self(),
+                                Times.of(first),
+                                "no election in "
+                                        + String.join(", ", byGroup.keySet())
+                                        + ": this server's raft address "
+                                        + told.self()
+                                        + " is not in the stored configuration "
+                                        + String.join(",", told.configuration()),
+                                "JRaft keeps its members in its own log; after an address change it"
+                                        + " waits for members that no longer exist",
+                                byGroup.values().stream()
+                                        .map(
+                                                e ->
+                                                        e.place()
+                                                                + ": can't do preVote, "
+                                                                + ((NotInConfiguration) e.event())
+                                                                        .group())
+                                        .toList(),
+                                List.of(
+                                        "do not delete data/protocol: it holds every persistent"
+                                                + " service",
+                                        "stop the node(s), then: catamaran rebuild here HOME (one"
+                                                + " node), or catamaran rebuild plan --map OLD=NEW"
+                                                + " HOME... --out PLAN (several)"))
+                        .endedAt(readdressed(first)));
     }
 
     private Optional<Finding> switched() {
@@ -124,8 +194,11 @@ final class RaftRules {
         }
         long count = refused.stream().mapToLong(Entry::count).sum();
         Entry first = refused.get(0);
-        Entry last = refused.get(refused.size() - 1);
-        Optional<Entry> leader = story.after(LegacyLeader.class, last.last()).findFirst();
+        Entry last = story.latest(WriteRefused.class).orElseThrow();
+        Optional<LocalDateTime> leader =
+                story.firstAfter(
+                        last.last(),
+                        event -> LegacyElections.isLed(event) || event instanceof LegacyStopped);
         return Optional.of(
                 new Finding(
                         "writes-refused",
@@ -135,8 +208,7 @@ final class RaftRules {
                         Times.between(first.first(), last.last()),
                         count + " writes of persistent records were refused",
                         "the 1.x raft had no leader that a majority answers"
-                                + leader.map(e -> "; it has one since " + Times.of(e.first()))
-                                        .orElse(""),
+                                + leader.map(e -> "; it has one since " + Times.of(e)).orElse(""),
                         List.of(first.place() + ": Raft put failed, " + count + " times"),
                         leader.isPresent()
                                 ? List.of(
@@ -186,7 +258,7 @@ final class RaftRules {
     private List<Finding> leaderless() {
         Map<String, Entry> last = new LinkedHashMap<>();
         for (Entry entry : story.all(GroupLeader.class)) {
-            last.put(((GroupLeader) entry.event()).group(), entry);
+            last.merge(((GroupLeader) entry.event()).group(), entry, Entry::later);
         }
         return last.values().stream()
                 .filter(entry -> ((GroupLeader) entry.event()).leader().isEmpty())
@@ -214,7 +286,7 @@ final class RaftRules {
         return story.all(LegacyLoaded.class).stream()
                 .filter(entry -> ((LegacyLoaded) entry.event()).datums() == 0)
                 .filter(entry -> hasOldData(entry))
-                .findFirst()
+                .reduce(Entry::later)
                 .map(
                         entry ->
                                 new Finding(
@@ -271,7 +343,7 @@ final class RaftRules {
                 story.node(),
                 Times.of(entry),
                 count
-                        + " forwarded calls were refused with 400, the first from "
+                        + " forwarded calls were refused with 400, the last from "
                         + ((RedirectRefused) entry.event()).from(),
                 "two members disagree who answers for a service: their lists differ (ip and"
                         + " hostname, order does not matter), or one is in 1.X and hashes names"
@@ -281,6 +353,29 @@ final class RaftRules {
                         "make cluster.conf the same text on every node",
                         "compare upgraded= of all nodes: curl"
                                 + " 'http://NODE:8848/nacos/v1/ns/upgrade/ops/metrics'"));
+    }
+
+    /** The newest failure that lasts, or else the newest. */
+    private Optional<Finding> storeFailed() {
+        Map<NodeEvent, Entry> failures = new LinkedHashMap<>();
+        story.all(StoreFailed.class).forEach(e -> failures.merge(e.event(), e, Entry::later));
+        return failures.values().stream()
+                .filter(entry -> reopened(entry).isEmpty())
+                .reduce(Entry::later)
+                .or(() -> story.latest(StoreFailed.class))
+                .map(entry -> storeFailed(entry).endedAt(reopened(entry)));
+    }
+
+    /** When the group that a failure names had a leader again; any group if it names none. */
+    private Optional<LocalDateTime> reopened(Entry failure) {
+        Matcher named = GROUP.matcher(((StoreFailed) failure.event()).what());
+        String group = named.find() ? named.group(1) : "";
+        return story.firstAfter(
+                failure.last().plus(RESTART),
+                event ->
+                        event instanceof GroupLeader led
+                                && isLeader(led)
+                                && (group.isEmpty() || led.group().equals(group)));
     }
 
     private Finding storeFailed(Entry entry) {
@@ -297,7 +392,7 @@ final class RaftRules {
                 List.of(
                         "stop the node and look without changing anything: catamaran rebuild"
                                 + " fingerprint HOME --out FILE",
-                        "back the home up before anything else: catamaran backup HOME"));
+                        "back the home up before anything else: catamaran backup HOME --to STORE"));
     }
 
     private Finding startFailed(Entry entry) {

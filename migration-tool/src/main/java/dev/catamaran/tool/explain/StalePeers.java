@@ -14,7 +14,9 @@ final class StalePeers {
 
     static Optional<Finding> finding(List<LiveNode> live, List<Vitals> vitals) {
         boolean nobodyLed = !live.isEmpty() && live.stream().allMatch(LiveRules::wasNeverLed);
-        if (!nobodyLed || !vitals.stream().allMatch(StalePeers::speaksRaft)) {
+        // a standalone server needs nobody's vote
+        boolean alone = live.stream().allMatch(node -> node.deployment().standalone());
+        if (!nobodyLed || !(alone || vitals.stream().allMatch(StalePeers::speaksRaft))) {
             return Optional.empty();
         }
         return Optional.of(
@@ -24,7 +26,7 @@ final class StalePeers {
                         1,
                         "",
                         "now",
-                        "every member answers on its raft port, yet no group has elected: the"
+                        "no member is missing, yet no group has elected: the"
                                 + " groups most probably wait for voters at addresses of the past",
                         "JRaft keeps its members in its own log; cluster.conf does not change them."
                                 + " Servers that were started a few seconds ago look the same",

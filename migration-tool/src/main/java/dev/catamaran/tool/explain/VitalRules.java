@@ -36,9 +36,7 @@ final class VitalRules {
         List<Finding> found = new ArrayList<>(clocks(all));
         Set<String> told = new HashSet<>();
         for (Vitals one : all) {
-            for (Port port : one.ports()) {
-                port.trouble().map(trouble -> blocked(one, port, trouble)).ifPresent(found::add);
-            }
+            found.addAll(ports(one.address(), one.ports()));
             one.notReady().map(said -> notReady(one, said)).ifPresent(found::add);
             // most hold the same; one that has fallen back may hold others
             if (told.addAll(one.mixed())) {
@@ -50,6 +48,17 @@ final class VitalRules {
             }
         }
         return found;
+    }
+
+    static List<Finding> ports(String address, List<Port> ports) {
+        return ports.stream()
+                .flatMap(
+                        port ->
+                                port
+                                        .trouble()
+                                        .map(trouble -> blocked(address, port, trouble))
+                                        .stream())
+                .toList();
     }
 
     /** What users see as a list that changes when they ask again. */
@@ -161,14 +170,14 @@ final class VitalRules {
                 List.of("let NTP set it, slowly: chronyc tracking, timedatectl"));
     }
 
-    private static Finding blocked(Vitals one, Port port, String trouble) {
+    private static Finding blocked(String address, Port port, String trouble) {
         String what = "port " + port.number() + " cannot be spoken to: " + trouble;
         boolean raft = port.role() == Role.RAFT;
         return new Finding(
                 "port-blocked",
                 port.role() == Role.CLIENTS ? Severity.OUTAGE : Severity.STUCK,
                 raft ? 8 : 14,
-                one.address(),
+                address,
                 NOW,
                 what,
                 switch (port.role()) {

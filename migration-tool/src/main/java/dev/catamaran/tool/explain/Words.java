@@ -3,9 +3,12 @@ package dev.catamaran.tool.explain;
 import dev.catamaran.tool.explain.NodeEvent.Booted;
 import dev.catamaran.tool.explain.NodeEvent.DoubleWriteClosed;
 import dev.catamaran.tool.explain.NodeEvent.GroupLeader;
+import dev.catamaran.tool.explain.NodeEvent.GroupOpened;
 import dev.catamaran.tool.explain.NodeEvent.HealthyListChanged;
 import dev.catamaran.tool.explain.NodeEvent.JoinFailed;
+import dev.catamaran.tool.explain.NodeEvent.LegacyElection;
 import dev.catamaran.tool.explain.NodeEvent.LegacyLeader;
+import dev.catamaran.tool.explain.NodeEvent.LegacyLed;
 import dev.catamaran.tool.explain.NodeEvent.LegacyLoaded;
 import dev.catamaran.tool.explain.NodeEvent.LegacyNoLeader;
 import dev.catamaran.tool.explain.NodeEvent.LegacyStopped;
@@ -15,6 +18,7 @@ import dev.catamaran.tool.explain.NodeEvent.NotInConfiguration;
 import dev.catamaran.tool.explain.NodeEvent.ReadRefused;
 import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
 import dev.catamaran.tool.explain.NodeEvent.StartFailed;
+import dev.catamaran.tool.explain.NodeEvent.StartSucceeded;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
 import dev.catamaran.tool.explain.NodeEvent.UpgradeChecked;
 import dev.catamaran.tool.explain.NodeEvent.WentDown;
@@ -69,6 +73,10 @@ final class Words {
                 words,
                 LegacyVote.class,
                 e -> "1.x raft: voted for " + e.candidate() + ", term " + e.term());
+        put(words, LegacyElection.class, e -> "1.x raft: began an election");
+        put(words, LegacyLed.class, e -> "1.x raft: works under a leader");
+        put(words, GroupOpened.class, e -> "group " + e.group() + ": opened");
+        put(words, StartSucceeded.class, e -> "start finished");
         put(words, LegacyNoLeader.class, e -> "1.x raft: no leader");
         put(words, WriteRefused.class, e -> "a write of a persistent record was refused");
         put(words, LegacyStopped.class, e -> "1.x raft stopped for good: the 1.4 switch to JRaft");

@@ -17,8 +17,31 @@ final class Changes {
      */
     private record Change(MemberVersion since, boolean embeddedToo, String text) {}
 
+    private static final MemberVersion ONLY_1X = Releases.v("1.4.5");
+
     private static final List<Change> CHANGES =
             List.of(
+                    change(
+                            "1.2.0",
+                            false,
+                            "the database has the tables users, roles and permissions"),
+                    change(
+                            "1.4.0",
+                            true,
+                            "port P-1000 (raft) is open between members: once all run 1.4.0 or"
+                                    + " later they leave the 1.x raft for JRaft, for good"),
+                    change(
+                            "1.4.1",
+                            true,
+                            "with auth on, nacos.core.auth.server.identity.key/value are the same"
+                                + " on every node, and"
+                                + " nacos.core.auth.enable.userAgentAuthWhite=true stays until no"
+                                + " server below 1.4.1 is left"),
+                    change(
+                            "1.4.5",
+                            true,
+                            "with auth on, the token secret key is set, and the same on every node:"
+                                    + " the shipped file has none any more"),
                     change(
                             "2.0.0",
                             true,
@@ -45,10 +68,37 @@ final class Changes {
                                     + " same text on every node: they have no default any more, and"
                                     + " running tokens stay valid only if the key is the same"),
                     change(
+                            "2.3.0",
+                            true,
+                            "no client sends metadata of more than 1,024 characters in all, a"
+                                + " namespace id with other characters than letters, digits, _ and"
+                                + " -, a namespace id or cluster name of more than 64, or a service"
+                                + " name with blanks or Chinese characters: these are refused now,"
+                                + " unless nacos.core.param.check.enabled=false"),
+                    change(
+                            "2.4.0",
+                            true,
+                            "with auth on and no admin yet, someone sets the password of the user"
+                                    + " nacos at the first start: there is no default any more"),
+                    change(
                             "2.5.0",
                             false,
                             "the database has the table config_info_gray and the new columns of"
                                     + " his_config_info; third-party datasource plugins know them"),
+                    change("3.0.0", true, "every node has Java 17 or later"),
+                    change(
+                            "3.0.0",
+                            true,
+                            "nacos.core.auth.plugin.nacos.token.secret.key and"
+                                + " nacos.core.auth.server.identity.key/value are set, the same on"
+                                + " every node, even with nacos.core.auth.enabled=false: admin and"
+                                + " console logins are on by default, and no node starts without"
+                                + " these"),
+                    change(
+                            "3.0.0",
+                            true,
+                            "server.port and server.servlet.contextPath are given as"
+                                    + " nacos.server.main.port and nacos.server.contextPath"),
                     change(
                             "3.0.0",
                             true,
@@ -62,8 +112,10 @@ final class Changes {
                     change(
                             "3.0.0",
                             true,
-                            "v1 and v2 console and admin calls are off by default (410); clients"
-                                    + " keep working"),
+                            "v1 and v2 console and admin calls are off by default (410) unless"
+                                + " nacos.core.api.compatibility.admin.enabled and"
+                                + " nacos.core.api.compatibility.console.enabled are true; clients"
+                                + " keep working"),
                     change("3.2.0", true, "clients below 2.0 are not served any more"));
 
     private Changes() {}
@@ -79,6 +131,8 @@ final class Changes {
             boolean crossed =
                     Releases.isBelow(here.from(), change.since())
                             && !Releases.isBelow(to, change.since());
+            // 2.0 branched off before 1.4.5
+            crossed &= to.below2() || !change.since().equals(ONLY_1X);
             boolean concerns = change.embeddedToo() || here.storage() != Storage.EMBEDDED;
             if (crossed && concerns) {
                 texts.add(change.text());

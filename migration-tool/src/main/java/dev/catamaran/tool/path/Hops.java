@@ -22,12 +22,21 @@ final class Hops {
      */
     private static final long SERVER_RECORDS_PER_10_SECONDS = 686;
 
+    private static final String UPGRADE_SWITCH = "nacos.core.support.upgrade.from.1x";
+
+    private static final String LOGIN = "-H \"Authorization: Bearer $TOKEN\"";
+
     private Hops() {}
 
     static Hop roll(Situation here, MemberVersion to) {
         MemberVersion from = here.from();
         List<String> checks = new ArrayList<>();
-        checks.add("all " + here.nodes() + " members are up and their lists are the same text");
+        checks.add(
+                here.standalone()
+                        ? "clients can do without the server while it is replaced"
+                        : "all "
+                                + here.nodes()
+                                + " members are up and their lists are the same text");
         checks.add("the data folder of each node is on a disk that survives its restart");
         if (!from.below2()) {
             checks.add(
@@ -35,10 +44,24 @@ final class Hops {
                         + " http://NODE:8848 (from 2.4.1 on a stale address ends in 'server is DOWN"
                         + " now')");
         }
+        if (!Releases.isBelow(from, Releases.UPGRADE_OFF)
+                && Releases.isBelow(to, Releases.WITHOUT_1X)) {
+            checks.add(UPGRADE_SWITCH + " keeps its value on every node");
+        } else if (!Releases.isBelow(to, Releases.UPGRADE_OFF)
+                && Releases.isBelow(to, Releases.WITHOUT_1X)) {
+            checks.add(
+                    UPGRADE_SWITCH
+                            + " may stay off only because the double write is closed by now");
+        }
         checks.addAll(Changes.between(here, to));
         List<String> commands = new ArrayList<>();
         if (!from.below2()) {
-            commands.add(snapshot(from) + "      # each node, running: empties the raft logs");
+            checks.add(
+                    "with logins on, and always from 3.0 on, TOKEN holds an admin's access token");
+            commands.add(
+                    snapshot(from)
+                            + "      # each node, running; twice with no write in between, as one"
+                            + " snapshot cuts the raft log only up to the one before");
         }
         commands.add(
                 "catamaran backup HOME --to STORE      # each node, stopped, before its"
@@ -50,8 +73,15 @@ final class Hops {
                         + to
                         + " on its home, wait"
                         + " until it answers and its lists are complete, then the next");
-        commands.add("catamaran verify http://NODE:8848 http://OTHER:8848      # after each node");
-        boolean noWayBack = rocksGrows(from, to) || (from.below2() && removed(to));
+        if (here.nodes() > 1) {
+            commands.add(
+                    "catamaran verify http://NODE:8848 http://OTHER:8848      # after each node");
+        }
+        boolean leavesLegacyRaft =
+                Releases.isBelow(from, Releases.FIRST_JRAFT_STORE)
+                        && !Releases.isBelow(to, Releases.FIRST_JRAFT_STORE);
+        boolean noWayBack =
+                leavesLegacyRaft || rocksGrows(from, to) || (from.below2() && removed(to));
         long seconds = (long) here.nodes() * (Releases.replaceSeconds(from, to) + WATCH_SECONDS);
         return new Hop(
                 "roll " + from + " to " + to,
@@ -66,12 +96,12 @@ final class Hops {
 
     /** Spec: jraft-groups 1.7; 3.x answers the old address with 410. */
     private static String snapshot(MemberVersion at) {
-        return Releases.isBelow(at, Releases.FIRST_3X)
-                ? "curl -X POST 'http://NODE:8848/nacos/v1/core/ops/raft' -H 'Content-Type:"
-                        + " application/json' -d"
-                        + " '{\"command\":\"doSnapshot\",\"value\":\"NODE:7848\"}'"
-                : "curl -X POST 'http://NODE:8848/nacos/v3/admin/core/ops/raft' -d"
-                        + " 'command=doSnapshot&value=NODE:7848'";
+        return "curl -X POST 'http://NODE:8848/nacos/"
+                + (Releases.isBelow(at, Releases.FIRST_3X) ? "v1" : "v3/admin")
+                + "/core/ops/raft' "
+                + LOGIN
+                + " -H 'Content-Type: application/json' -d"
+                + " '{\"command\":\"doSnapshot\",\"value\":\"NODE:7848\"}'";
     }
 
     private static boolean removed(MemberVersion to) {
@@ -86,17 +116,17 @@ final class Hops {
 
     private static String why(MemberVersion from, MemberVersion to) {
         if (from.below2() && !to.below2()) {
-            return "2.0.4 is the last release that always writes to both models; from 2.2.0 on the"
-                    + " 1.x records are neither read nor copied, and 2.1 takes every listed member"
-                    + " for ready before it has heard of it";
+            return "2.0.x always writes to both models; 2.1 does so only with "
+                    + UPGRADE_SWITCH
+                    + "=true, and from 2.2.0 on the 1.x records are neither read nor copied";
         }
         if (rocksGrows(from, to)) {
             return "RocksDB goes from "
                     + Releases.rocks(from).orElseThrow().name()
                     + " to "
                     + Releases.rocks(to).orElseThrow().name()
-                    + ": one line at a time, with empty"
-                    + " logs; once opened, the homes cannot go back to "
+                    + ": one line at a time, with short logs; once opened, the homes cannot go back"
+                    + " to "
                     + from;
         }
         if (!Releases.isBelow(to, Releases.FIRST_3X)) {
@@ -105,23 +135,32 @@ final class Hops {
         return "no format on disk changes between them";
     }
 
-    static Hop closeDoubleWrite(Situation here) {
-        MemberVersion at = Releases.BRIDGE;
+    static Hop closeDoubleWrite(Situation here, MemberVersion at) {
+        List<String> checks = new ArrayList<>();
+        if (!Releases.isBelow(at, Releases.UPGRADE_OFF)) {
+            checks.add("skip this step on 2.1 unless " + UPGRADE_SWITCH + " is true");
+        }
+        checks.add(
+                Releases.isBelow(at, Releases.v("2.0.2"))
+                        ? "every node's logs/naming-server.log says 'Upgrade to 2.0.X'; from 2.0.2"
+                                + " on, upgraded=true shows it: curl"
+                                + " 'http://NODE:8848/nacos/v1/ns/upgrade/ops/metrics'"
+                        : "every node shows upgraded=true: curl"
+                                + " 'http://NODE:8848/nacos/v1/ns/upgrade/ops/metrics'");
+        checks.add("catamaran explain http://NODE:8848 finds neither modes-split nor not-ready");
+        checks.add("catamaran verify http://NODE:8848 http://OTHER:8848 says equal, for each pair");
         return new Hop(
                 "close the double write",
                 at,
                 at,
-                "only then no member event can make a node fall back, and only then 2.2 may come",
+                "only then no member event can make a node fall back, and only then may a release"
+                        + " come that does not read the 1.x records",
+                checks,
                 List.of(
-                        "every node shows upgraded=true: curl"
-                                + " 'http://NODE:8848/nacos/v1/ns/upgrade/ops/metrics'",
-                        "catamaran explain http://NODE:8848 finds neither modes-split nor"
-                                + " not-ready",
-                        "catamaran verify http://NODE:8848 http://OTHER:8848 says equal, for each"
-                                + " pair"),
-                List.of(
-                        "curl -X PUT 'http://NODE:8848/nacos/v1/ns/operator/switches"
-                                + "?entry=doubleWriteEnabled&value=false'"),
+                        "curl -X PUT"
+                            + " 'http://NODE:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false'"
+                            + " "
+                                + LOGIN),
                 READY_SECONDS + (long) here.nodes() * 5,
                 true);
     }
@@ -147,24 +186,24 @@ final class Hops {
                 s.records().isPresent()
                         ? ceilDiv(10 * s.records().getAsLong(), SERVER_RECORDS_PER_10_SECONDS)
                         : 0;
-        boolean homesAreRead = s.from().below2() && !inMemoryOnly(s.from());
-        String source = homesAreRead ? "HOME or http://NODE:8848" : "http://NODE:8848";
+        boolean inMemoryOnly = s.source().releases().stream().anyMatch(Hops::inMemoryOnly);
+        String homes = s.from().below2() ? ". --from also takes the home of a stopped server" : "";
         return new Hop(
                 "carry the persistent records over",
                 s.from(),
                 s.to(),
                 "services, clusters with their checkers, instances with weight, metadata and"
                         + " overrides, all namespaces; every record is read back and compared"
-                        + (inMemoryOnly(s.from())
+                        + (inMemoryOnly
                                 ? ". The files of 1.3.1 and 1.3.2 do not hold all records: read a"
                                         + " live member"
-                                : ""),
+                                : homes),
                 List.of(
                         "namespaces that the new console does not show yet are created, named like"
                                 + " their id: rename them there"),
                 List.of(
-                        "catamaran migrate --from " + source + " --to http://NEW:8848 --dry-run",
-                        "catamaran migrate --from " + source + " --to http://NEW:8848",
+                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848 --dry-run",
+                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848",
                         "catamaran verify http://NODE:8848 http://NEW:8848"),
                 seconds,
                 false);
@@ -187,11 +226,12 @@ final class Hops {
                         + " together; services that call each other move as one group",
                 List.of(
                         "configuration is copied by its own tools; this carries naming records",
-                        "run migrate once more right before the old cluster is stopped: it carries"
-                                + " only what changed since"),
+                        "migrate has run for the last time before the first client moves: a later"
+                                + " run would bring back instances that were deregistered at NEW"),
                 List.of(
                         "# point the clients to NEW, group by group",
-                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848",
+                        "catamaran verify http://NODE:8848 http://NEW:8848      # lists what has"
+                                + " changed since, on either side",
                         "catamaran backup HOME --to STORE      # each old node, stopped"),
                 0,
                 true);

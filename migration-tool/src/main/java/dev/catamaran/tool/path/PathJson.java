@@ -1,5 +1,6 @@
 package dev.catamaran.tool.path;
 
+import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +19,10 @@ public final class PathJson {
         ObjectNode json = mapper.createObjectNode();
         json.put("from", s.from().text());
         json.put("to", s.to().text());
+        strings(json.putArray("fromReleases"), texts(s.source()));
+        strings(json.putArray("toReleases"), texts(s.target()));
         json.put("nodes", s.nodes());
+        json.put("standalone", s.standalone());
         json.put("storage", lower(s.storage()));
         if (s.records().isPresent()) {
             json.put("records", s.records().getAsLong());
@@ -56,6 +60,10 @@ public final class PathJson {
             one.put("seconds", hop.seconds());
             one.put("noWayBack", hop.noWayBack());
         }
+    }
+
+    private static List<String> texts(VersionRange range) {
+        return range.releases().stream().map(MemberVersion::text).toList();
     }
 
     private static void strings(ArrayNode array, List<String> texts) {

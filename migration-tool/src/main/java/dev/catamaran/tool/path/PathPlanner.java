@@ -23,11 +23,11 @@ public final class PathPlanner {
      */
     public static List<Way> plan(Situation situation) {
         List<Way> ways = new ArrayList<>(List.of(rolling(situation), parallel(situation)));
-        Stops.ofJump(situation)
-                .ifPresent(
-                        stop ->
-                                ways.add(
-                                        new Way(Kind.DIRECT, List.of(), List.of(stop), List.of())));
+        List<Stop> jumps =
+                Stops.ofAnyMeaning(situation, exact -> Stops.ofJump(exact).stream().toList());
+        if (!jumps.isEmpty()) {
+            ways.add(new Way(Kind.DIRECT, List.of(), jumps, List.of()));
+        }
         return ways;
     }
 
@@ -45,14 +45,14 @@ public final class PathPlanner {
     }
 
     private static Way rolling(Situation s) {
-        List<Stop> stops = new ArrayList<>(Stops.ofBoth(s));
+        List<Stop> stops = new ArrayList<>(Stops.ofAnyMeaning(s, Stops::ofBoth));
         List<MemberVersion> versions = waypoints(s);
-        stops.addAll(Stops.ofRolling(s, versions));
+        stops.addAll(Stops.ofAnyMeaning(s, exact -> Stops.ofRolling(exact, waypoints(exact))));
         List<String> risks = new ArrayList<>();
-        if (leavesOld(s)) {
+        if (leavesOld(s) && !s.standalone()) {
             risks.add(
-                    "real servers lose acknowledged writes on this way: 5 of 577 in a measured roll"
-                            + " from 1.4.2 to 2.0.3, each within 10 s after a node went away");
+                    "Nacos servers lose acknowledged writes on this way: 5 of 577 in a measured"
+                            + " roll from 1.4.2 to 2.0.3, each within 10 s after a node went away");
             risks.add(
                     "until the double write is closed a restart while another member is down makes"
                             + " a 2.0 node fall back to 1.X; it does not heal and loses"
@@ -70,12 +70,28 @@ public final class PathPlanner {
         List<Hop> hops = new ArrayList<>();
         for (int i = 1; i < versions.size(); i++) {
             Situation here = s.at(versions.get(i - 1));
-            hops.add(Hops.roll(here, versions.get(i)));
-            if (versions.get(i).equals(Releases.BRIDGE) && versions.get(i - 1).below2()) {
-                hops.add(Hops.closeDoubleWrite(here));
+            MemberVersion next = versions.get(i);
+            if (i == 1 && mayStillWriteTwice(s) && next.minor() != s.from().minor()) {
+                hops.add(Hops.closeDoubleWrite(here, s.from()));
+            }
+            hops.add(Hops.roll(here, next));
+            if (here.from().below2() && !next.below2()) {
+                hops.add(Hops.closeDoubleWrite(here, next));
             }
         }
         return new Way(Kind.ROLLING, hops, stops, risks);
+    }
+
+    /** A cluster of 2.0 or 2.1 may still serve from its 1.x model, even if it was never 1.x. */
+    private static boolean mayStillWriteTwice(Situation s) {
+        return !s.standalone()
+                && !s.from().below2()
+                && Releases.isBelow(s.from(), Releases.WITHOUT_1X);
+    }
+
+    /** What must be true before the wanted version starts, whichever way leads there. */
+    public static List<String> preconditions(Situation s) {
+        return Changes.between(s, s.to());
     }
 
     /** Versions to pass, the first and the last included. */
@@ -99,7 +115,7 @@ public final class PathPlanner {
 
     private static boolean needed(Situation s, MemberVersion stage) {
         if (stage.equals(Releases.BRIDGE)) {
-            return s.from().below2() && !Releases.isBelow(s.to(), Releases.WITHOUT_1X);
+            return s.from().below2() && !Releases.isBelow(s.to(), Releases.UPGRADE_OFF);
         }
         if (stage.equals(Releases.LAST_2X)) {
             return !Releases.isBelow(s.to(), Releases.FIRST_3X);
@@ -108,7 +124,7 @@ public final class PathPlanner {
     }
 
     private static Way parallel(Situation s) {
-        List<Stop> stops = new ArrayList<>(Stops.ofBoth(s));
+        List<Stop> stops = new ArrayList<>(Stops.ofAnyMeaning(s, Stops::ofBoth));
         if (s.to().below2() && s.from().below2() && !Stops.isDown(s)) {
             stops.add(
                     new Stop(

@@ -15,16 +15,30 @@ public final class PathText {
         line(
                 text,
                 "From "
-                        + s.from()
+                        + s.source().text()
                         + " to "
-                        + s.to()
+                        + s.target().text()
                         + ", "
-                        + s.nodes()
-                        + " nodes, storage "
+                        + (s.standalone() ? "standalone" : s.nodes() + " nodes")
+                        + ", storage "
                         + s.storage().name().toLowerCase(Locale.ROOT)
                         + (s.records().isPresent()
                                 ? ", " + s.records().getAsLong() + " records"
                                 : ""));
+        if (!s.source().isExact()) {
+            line(
+                    text,
+                    "The servers may run "
+                            + s.source().span()
+                            + ": the stops of all these count, and the steps begin at the oldest");
+        }
+        if (!s.target().isExact()) {
+            line(
+                    text,
+                    "The target may be "
+                            + s.target().span()
+                            + ": the stops of all these count, and the steps end at the newest");
+        }
         Optional<Way> advised = PathPlanner.advised(s);
         for (Way way : PathPlanner.plan(s)) {
             line(text, "");

@@ -3,6 +3,7 @@ package dev.catamaran.tool.path;
 import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What has to be known of the releases, by the first version for which it holds. From the poms and
@@ -12,6 +13,7 @@ final class Releases {
 
     static final MemberVersion FIRST_JRAFT_STORE = v("1.4.0");
     static final MemberVersion BRIDGE = v("2.0.4");
+    static final MemberVersion UPGRADE_OFF = v("2.1.0");
     static final MemberVersion WITHOUT_1X = v("2.2.0");
     static final MemberVersion AFTER_BRIDGE = v("2.2.3");
     static final MemberVersion ROCKS_8 = v("2.3.2");
@@ -45,6 +47,20 @@ final class Releases {
                     new Pace(v("1.4.0"), 38, 24),
                     new Pace(v("1.3.0"), 33, 30),
                     new Pace(v("0.8.0"), 15, 10));
+
+    /** The server releases that {@code 1.4} or {@code 2.x} may stand for, oldest first. */
+    static final List<MemberVersion> ALL =
+            Stream.of(
+                            """
+                            1.0.0 1.0.1 1.1.0 1.1.3 1.1.4 1.2.0 1.2.1 1.3.0 1.3.1 1.3.2
+                            1.4.0 1.4.1 1.4.2 1.4.3 1.4.4 1.4.5 1.4.6 1.4.7 1.4.8
+                            2.0.0 2.0.1 2.0.2 2.0.3 2.0.4 2.1.0 2.1.1 2.1.2 2.2.0 2.2.1 2.2.2 2.2.3
+                            2.3.0 2.3.1 2.3.2 2.4.0 2.4.1 2.4.2 2.4.3 2.5.0 2.5.1
+                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.2.0
+                            """
+                                    .split("\\s+"))
+                    .map(Releases::v)
+                    .toList();
 
     private Releases() {}
 

@@ -5,13 +5,62 @@ import dev.catamaran.tool.path.Releases.Rocks;
 import dev.catamaran.tool.path.Situation.Storage;
 import dev.catamaran.tool.path.Way.Stop;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Hard stops: what a way must not do, whoever asks for it. */
 final class Stops {
 
     private Stops() {}
+
+    /**
+     * The stops of every release that the versions may mean, each once. One that does not hold for
+     * all of them says for which.
+     */
+    static List<Stop> ofAnyMeaning(Situation s, Function<Situation, List<Stop>> rule) {
+        List<Situation> meanings = s.meanings();
+        if (meanings.size() == 1) {
+            return rule.apply(s);
+        }
+        Map<String, Stop> stops = new LinkedHashMap<>();
+        Map<String, List<Situation>> stopped = new HashMap<>();
+        for (Situation exact : meanings) {
+            for (Stop stop :
+                    exact.from().equals(exact.to()) ? List.<Stop>of() : rule.apply(exact)) {
+                stops.putIfAbsent(stop.id(), stop);
+                stopped.computeIfAbsent(stop.id(), any -> new ArrayList<>()).add(exact);
+            }
+        }
+        return stops.values().stream()
+                .map(stop -> qualified(s, stop, stopped.get(stop.id())))
+                .toList();
+    }
+
+    private static Stop qualified(Situation s, Stop stop, List<Situation> stopped) {
+        if (Set.copyOf(stopped).size() == s.meanings().size()) {
+            return stop;
+        }
+        return new Stop(
+                stop.id(),
+                "from "
+                        + span(stopped, Situation::from)
+                        + ", to "
+                        + span(stopped, Situation::to)
+                        + ": "
+                        + stop.what(),
+                stop.instead() + "; or name the exact versions");
+    }
+
+    private static String span(
+            List<Situation> situations, Function<Situation, MemberVersion> side) {
+        return new VersionRange("", situations.stream().map(side).distinct().sorted().toList())
+                .span();
+    }
 
     static List<Stop> ofBoth(Situation s) {
         List<Stop> stops = new ArrayList<>();
@@ -41,7 +90,21 @@ final class Stops {
         List<Stop> stops = new ArrayList<>();
         goingDown(s).ifPresent(stops::add);
         for (int i = 1; i < versions.size(); i++) {
-            rocks(versions.get(i - 1), versions.get(i)).ifPresent(stops::add);
+            // a standalone server of 1.x keeps no raft log
+            if (!(s.standalone() && versions.get(i - 1).below2())) {
+                rocks(versions.get(i - 1), versions.get(i)).ifPresent(stops::add);
+            }
+        }
+        if (PathPlanner.leavesOld(s) && s.standalone()) {
+            stops.add(
+                    new Stop(
+                            "standalone-not-copied",
+                            "a standalone server of 2.x serves from the 2.x model at once, and"
+                                + " never copies the 1.x records into it: persistent services and"
+                                + " instances are gone from its answers",
+                            "take the parallel way, or carry them over afterwards from a copy of"
+                                    + " the old home: catamaran migrate --from HOME --to"
+                                    + " http://NODE:8848"));
         }
         if (stops.isEmpty() && isDown(s)) {
             stops.add(
@@ -117,8 +180,19 @@ final class Stops {
 
     /** What people try first: the wanted version on a 1.x home. */
     static Optional<Stop> ofJump(Situation s) {
-        if (!s.from().below2() || Releases.isBelow(s.to(), Releases.WITHOUT_1X)) {
+        if (!s.from().below2() || Releases.isBelow(s.to(), Releases.UPGRADE_OFF)) {
             return Optional.empty();
+        }
+        if (Releases.isBelow(s.to(), Releases.WITHOUT_1X)) {
+            return Optional.of(
+                    new Stop(
+                            "upgrade-switch-off",
+                            "2.1.0 to 2.1.2 come with nacos.core.support.upgrade.from.1x off: they"
+                                + " do not read the persistent records of 1.x, which are then gone"
+                                + " from every answer without an error",
+                            "take one of the other ways. In a cluster,"
+                                + " nacos.core.support.upgrade.from.1x=true on every node before"
+                                + " its first start of 2.1 also keeps them"));
         }
         return Optional.of(
                 new Stop(

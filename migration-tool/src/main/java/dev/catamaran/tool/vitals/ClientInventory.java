@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ClientInventory {
 
-    private static final String CONNECTIONS = "/nacos/v1/core/loader/current";
+    private static final String CONNECTIONS = "/nacos/v2/core/loader/current";
 
     /** What other servers call themselves. */
     private static final String SERVER = "Nacos-Server";
@@ -25,26 +25,39 @@ final class ClientInventory {
     private ClientInventory() {}
 
     /** Connections of all these servers, by client and version. */
-    static SortedMap<String, Integer> of(HttpLook http, List<URI> servers) {
+    static SortedMap<String, Integer> of(HttpLook http, List<URI> servers, List<URI> members) {
         SortedMap<String, Integer> clients = new TreeMap<>();
-        for (URI server : servers) {
-            try {
-                Answer answer = http.get(server, CONNECTIONS);
-                if (answer.ok()) {
-                    count(VitalsReader.json(answer.text()), clients);
-                }
-            } catch (IOException silent) {
-                // who does not answer is named elsewhere
-            }
+        servers.forEach(server -> count(ask(http, server, CONNECTIONS), clients));
+        for (URI member : members) {
+            ask(http, member, "/catamaran/v1/status")
+                    .at("/clients/byVersion")
+                    .properties()
+                    .forEach(
+                            one ->
+                                    clients.merge(
+                                            one.getKey(), one.getValue().asInt(0), Integer::sum));
         }
         return Collections.unmodifiableSortedMap(clients);
+    }
+
+    private static JsonNode ask(HttpLook http, URI server, String path) {
+        try {
+            Answer answer = http.get(server, path);
+            return VitalsReader.json(answer.ok() ? answer.text() : "");
+        } catch (IOException silent) {
+            // who does not answer is named elsewhere
+            return VitalsReader.json("");
+        }
     }
 
     private static void count(JsonNode connections, SortedMap<String, Integer> clients) {
         for (JsonNode connection : connections) {
             JsonNode who = connection.path("metaInfo");
             String version = who.path("version").asString("");
-            if (who.isObject() && !version.startsWith(SERVER)) {
+            boolean peer =
+                    version.startsWith(SERVER)
+                            || who.at("/labels/source").asString("").equals("cluster");
+            if (who.isObject() && !peer) {
                 clients.merge(version.isBlank() ? UNNAMED : version.strip(), 1, Integer::sum);
             }
         }

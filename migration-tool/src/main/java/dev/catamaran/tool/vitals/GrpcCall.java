@@ -78,6 +78,9 @@ final class GrpcCall implements AutoCloseable {
     }
 
     private Reply ask(String host, int port) {
+        if (port < 1 || port > 65_535) {
+            return Reply.none("there is no such port");
+        }
         SimpleHttpRequest request =
                 SimpleRequestBuilder.post(
                                 URI.create("http://" + host + ":" + port + "/Request/request"))

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +32,7 @@ public final class VitalsReader implements AutoCloseable {
     /** The first without the model of 1.x, in which services can be mixed. */
     private static final MemberVersion WITHOUT_1X = version("2.2.0");
 
+    private static final int DEFAULT_PORT = 8848;
     private static final int RAFT_OFFSET = -1_000;
     private static final int CLIENTS_OFFSET = 1_000;
     private static final int MEMBERS_OFFSET = 1_001;
@@ -56,14 +58,15 @@ public final class VitalsReader implements AutoCloseable {
      *
      * @param base {@code http://ip:port} of a real server that answers
      * @param version what it says it is
+     * @param roles the ports that must be open at this address, if its version has them
      */
-    public Vitals look(URI base, Optional<MemberVersion> version) {
+    public Vitals look(URI base, Optional<MemberVersion> version, Set<Role> roles) {
         boolean mayMix = version.map(v -> v.compareTo(WITHOUT_1X) < 0).orElse(true);
         MixedServices mixed = mayMix ? MixedServices.of(http, base) : MixedServices.NONE;
         return new Vitals(
                 base.getAuthority(),
                 ahead(base),
-                version.map(known -> ports(base, known)).orElse(List.of()),
+                version.map(known -> ports(base, known, roles)).orElse(List.of()),
                 notReady(base),
                 mixed.found(),
                 mixed.unread(),
@@ -71,23 +74,28 @@ public final class VitalsReader implements AutoCloseable {
     }
 
     /** Looks at the clock and the ports of a member of ours, which tells all the rest itself. */
-    public Vitals lookAtOurs(URI base) {
-        String host = base.getHost();
-        int raft = base.getPort() + RAFT_OFFSET;
-        int clients = base.getPort() + CLIENTS_OFFSET;
-        int members = base.getPort() + MEMBERS_OFFSET;
+    public Vitals lookAtOurs(URI base, Set<Role> roles) {
+        List<Port> ports = new ArrayList<>();
+        if (roles.contains(Role.RAFT)) {
+            int raft = port(base) + RAFT_OFFSET;
+            // it may want a certificate there
+            ports.add(new Port(raft, Role.RAFT, connects(host(base), raft)));
+        }
+        ports.addAll(grpcPorts(base, roles));
         return new Vitals(
                 base.getAuthority(),
                 ahead(base),
-                List.of(
-                        // it may want a certificate there
-                        new Port(raft, Role.RAFT, connects(host, raft)),
-                        new Port(clients, Role.CLIENTS, grpc.checkServer(host, clients)),
-                        new Port(members, Role.MEMBERS, grpc.checkServer(host, members))),
+                ports,
                 Optional.empty(),
                 List.of(),
                 0,
                 Door.UNKNOWN);
+    }
+
+    /** The port to which clients of 2.x connect when they are given this address. */
+    public Port clientPort(URI base) {
+        int clients = port(base) + CLIENTS_OFFSET;
+        return new Port(clients, Role.CLIENTS, grpc.checkServer(host(base), clients));
     }
 
     /** The header tells whole seconds: on average half a second is missing. */
@@ -103,20 +111,35 @@ public final class VitalsReader implements AutoCloseable {
         }
     }
 
-    private List<Port> ports(URI base, MemberVersion version) {
+    private List<Port> ports(URI base, MemberVersion version, Set<Role> roles) {
         List<Port> ports = new ArrayList<>();
-        String host = base.getHost();
-        if (version.compareTo(WITH_RAFT_PORT) >= 0) {
-            int raft = base.getPort() + RAFT_OFFSET;
-            ports.add(new Port(raft, Role.RAFT, grpc.checkGrpc(host, raft)));
+        if (roles.contains(Role.RAFT) && version.compareTo(WITH_RAFT_PORT) >= 0) {
+            int raft = port(base) + RAFT_OFFSET;
+            ports.add(new Port(raft, Role.RAFT, grpc.checkGrpc(host(base), raft)));
         }
         if (!version.below2()) {
-            int clients = base.getPort() + CLIENTS_OFFSET;
-            ports.add(new Port(clients, Role.CLIENTS, grpc.checkServer(host, clients)));
-            int members = base.getPort() + MEMBERS_OFFSET;
-            ports.add(new Port(members, Role.MEMBERS, grpc.checkServer(host, members)));
+            ports.addAll(grpcPorts(base, roles));
         }
         return ports;
+    }
+
+    private List<Port> grpcPorts(URI base, Set<Role> roles) {
+        List<Port> ports = new ArrayList<>(List.of(clientPort(base)));
+        if (roles.contains(Role.MEMBERS)) {
+            int members = port(base) + MEMBERS_OFFSET;
+            ports.add(new Port(members, Role.MEMBERS, grpc.checkServer(host(base), members)));
+        }
+        return ports;
+    }
+
+    /** {@link URI} finds neither host nor port where the name has an underscore. */
+    private static String host(URI base) {
+        return base.getAuthority().replaceFirst(":\\d+$", "");
+    }
+
+    private static int port(URI base) {
+        String port = base.getAuthority().substring(host(base).length());
+        return port.isEmpty() ? DEFAULT_PORT : Integer.parseInt(port.substring(1));
     }
 
     private static Optional<String> connects(String host, int port) {
@@ -196,9 +219,9 @@ public final class VitalsReader implements AutoCloseable {
         return LostPackets.of(http, ours, pause);
     }
 
-    /** Connections of 2.x clients to all these servers, by client and version. */
-    public SortedMap<String, Integer> clients(List<URI> servers) {
-        return ClientInventory.of(http, servers);
+    /** Clients of these Nacos servers and Catamaran members, by name and version. */
+    public SortedMap<String, Integer> clients(List<URI> servers, List<URI> members) {
+        return ClientInventory.of(http, servers, members);
     }
 
     /** Whether the server lets this caller read its services. */

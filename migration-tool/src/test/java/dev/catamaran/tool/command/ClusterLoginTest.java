@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +90,22 @@ class ClusterLoginTest {
                                 "--storage",
                                 "external"))
                 .isZero();
+    }
+
+    @Test
+    void findsAServerAtTheRootContextPath() {
+        open(
+                "/v1/console/server/state",
+                200,
+                "{\"version\":\"1.4.6\",\"standalone_mode\":\"standalone\"}");
+
+        for (String written : List.of(url + "/", url, address, url + "/index.html#/login")) {
+            assertThat(run("plan", "--from", written, "--to", "2.5.1")).as(err.toString()).isZero();
+            assertThat(out.toString()).contains("From 1.4.6 to 2.5.1, standalone");
+            assertThat(err.toString()).contains("context path /:");
+        }
+        assertThat(run("explain", url + "/")).isZero();
+        assertThat(out.toString()).contains("1.4.6  answers");
     }
 
     @Test

@@ -30,4 +30,16 @@ class ExplainCommandTest {
                     .doesNotContain("Nothing was found");
         }
     }
+
+    @Test
+    void aLogThatCannotBeReadIsNoAllClear() throws IOException {
+        Files.writeString(folder.resolve("naming-raft.log"), "2026-01-01 10:00:00,000 INFO x\n");
+        assertThat(WrongInputTest.run(List.of("explain", folder.toString())).exit()).isZero();
+        Files.writeString(folder.resolve("naming-server.log"), "no log entry\n");
+
+        WrongInputTest.Answer answer = WrongInputTest.run(List.of("explain", folder.toString()));
+
+        assertThat(answer.exit()).isEqualTo(ExitCodes.REFUSED);
+        assertThat(answer.text()).contains("naming-server.log").doesNotContain("Nothing was found");
+    }
 }

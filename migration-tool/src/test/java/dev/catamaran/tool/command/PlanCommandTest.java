@@ -1,16 +1,19 @@
 package dev.catamaran.tool.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.catamaran.tool.home.GoldenHomes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -87,5 +90,32 @@ class PlanCommandTest {
         Files.writeString(own.resolve("home.json"), "{}");
         assertThat(run("plan", "--from", ours.toString(), "--to", "2.5.1")).isEqualTo(2);
         assertThat(err.toString()).contains("Name the version instead");
+    }
+
+    @Test
+    void refusesAVersionThatMayBeATypo() {
+        assertThat(run("plan", "--from", "2.03", "--to", "2.5.1")).isEqualTo(2);
+        assertThat(run("doctor", "--members", "127.0.0.1:1", "--to", "2.03")).isEqualTo(2);
+        assertThat(err.toString()).contains("--from 2.03 is no version", "--to 2.03 is no version");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.3.2, 2.5.1, embedded", "1.4.2, 3.0.3, external", "2.0.4, 2.5.x, unknown"})
+    void everyCommandOfAPlanParses(String from, String to, String storage) {
+        run("plan", "--from", from, "--to", to, "--storage", storage, "--json");
+        List<String> commands =
+                JsonMapper.shared().readTree(out.toString()).findValues("commands").stream()
+                        .flatMap(JsonNode::valueStream)
+                        .map(JsonNode::asString)
+                        .filter(command -> command.startsWith("catamaran "))
+                        .distinct()
+                        .toList();
+
+        assertThat(commands).isNotEmpty();
+        CommandLine tool = CatamaranTool.commandLine();
+        for (String command : commands) {
+            String[] words = command.replaceAll("^catamaran | +#.*", "").split(" ");
+            assertThatCode(() -> tool.parseArgs(words)).as(command).doesNotThrowAnyException();
+        }
     }
 }

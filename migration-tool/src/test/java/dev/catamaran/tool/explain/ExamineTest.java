@@ -2,8 +2,8 @@ package dev.catamaran.tool.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.path.VersionRange;
 import dev.catamaran.tool.vitals.FakeServer;
 import java.io.IOException;
 import java.net.URI;
@@ -42,9 +42,8 @@ class ExamineTest {
         }
     }
 
-    /** As by a load balancer that forgets a port: the server lists itself by another address. */
     @Test
-    void looksAtAServerThatIsAskedByAnotherNameThanItHas() throws Exception {
+    void examinesAServerOnceThatIsAskedByAnotherNameThanItHas() throws Exception {
         try (FakeServer server = server("2.3.2", 1001)) {
             server.with("/nacos/v1/console/server/state", "{}")
                     .with(
@@ -61,7 +60,24 @@ class ExamineTest {
                                     .valueStream())
                     .filteredOn(one -> one.path("id").asString("").equals("port-blocked"))
                     .extracting(one -> one.path("node").asString(""))
-                    .containsExactlyInAnyOrder("localhost:" + port(server), server.address());
+                    .containsExactly(server.address());
+        }
+    }
+
+    @Test
+    void asksAStandaloneServerOnlyForThePortOfItsClients() throws Exception {
+        String state = "/nacos/v1/console/server/state";
+        try (FakeServer old = server("1.4.6", -1000, 1000, 1001);
+                FakeServer server = server("2.5.1", -1000, 1000, 1001)) {
+            old.with(state, "{\"version\":\"1.4.6\",\"standalone_mode\":\"standalone\"}");
+            server.with(state, "{\"version\":\"2.5.1\",\"startup_mode\":\"standalone\"}");
+
+            assertThat(examined(old)).containsExactly("logins-off");
+            assertThat(planned(old, "2.0.4"))
+                    .contains("planned-hop-standalone-not-copied")
+                    .doesNotContain("planned-hop-rocksdb-downgrade");
+            assertThat(finding(server, "port-blocked").path("what").asString(""))
+                    .startsWith("port " + (port(server) + 1000));
         }
     }
 
@@ -215,14 +231,14 @@ class ExamineTest {
         try (FakeServer one = server("2.3.2");
                 FakeServer other = server("2.3.2")) {
             one.with(
-                    "/nacos/v1/core/loader/current",
+                    "/nacos/v2/core/loader/current",
                     "{\"a\":"
                             + client.formatted("1", "Nacos-Java-Client:v2.0.3")
                             + ",\"b\":"
                             + client.formatted("2", "Nacos-Server:v2.3.2")
                             + "}");
             other.with(
-                    "/nacos/v1/core/loader/current",
+                    "/nacos/v2/core/loader/current",
                     "{\"c\":" + client.formatted("1", "Nacos-Java-Client:v2.0.3") + "}");
             one.with(
                     "/nacos/v1/core/cluster/nodes",
@@ -317,6 +333,8 @@ class ExamineTest {
         }
         try (FakeServer server = server("1.4.2")) {
             assertThat(planned(server, "2.2.3")).contains("planned-hop-jump-over-2.2");
+            assertThat(planned(server, "2.1.2"))
+                    .contains("planned-hop-upgrade-switch-off", "planned-preconditions");
             assertThat(planned(server, "1.4.2")).containsExactly("logins-off");
         }
     }
@@ -355,7 +373,7 @@ class ExamineTest {
     }
 
     private static List<String> planned(FakeServer server, String to) throws IOException {
-        return ids(Explain.examine(at(server), MemberVersion.parse(to), ClusterAccess.ANONYMOUS));
+        return ids(Explain.examine(at(server), VersionRange.parse(to), ClusterAccess.ANONYMOUS));
     }
 
     private static List<String> ids(Explain.Answer answer) {

@@ -3,14 +3,13 @@ package dev.catamaran.tool.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.explain.Finding.Severity;
+import dev.catamaran.tool.explain.logs.LogLine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -211,10 +210,14 @@ class ExplainLogsTest {
         Path file = folder.resolve("naming-raft.log");
         Files.writeString(file, text);
 
-        NodeStory.Builder story = LogFiles.read("n", List.of(file), read -> {});
+        Explained explained = explain(file);
 
-        assertThat(story.dropped()).isEqualTo(20_000);
-        assertThat(story.build().entries()).hasSize(NodeStory.Builder.MAX_ENTRIES);
+        assertThat(explained.notes()).singleElement().asString().contains("oldest 20000 events");
+        assertThat(explained.stories().get(0).entries())
+                .hasSize(NodeStory.Builder.MAX_ENTRIES)
+                .last()
+                .extracting(Entry::event)
+                .isEqualTo(new NodeEvent.LegacyVote("a:1", 119_999));
     }
 
     private static String notInConf(String group, int second) {
@@ -252,13 +255,7 @@ class ExplainLogsTest {
     }
 
     private static Explained explain(Path path) throws IOException {
-        List<NodeStory> stories = new ArrayList<>();
-        for (java.util.Map.Entry<Path, List<Path>> node :
-                LogFiles.byNode(List.of(path)).entrySet()) {
-            String name = Optional.of(node.getKey().getFileName()).get().toString();
-            stories.add(LogFiles.read(name, node.getValue(), read -> {}).build());
-        }
-        return Explained.ofLogs(stories, List.of());
+        return Explain.read(List.of(path));
     }
 
     private static List<String> ids(Explained explained) {

@@ -10,6 +10,7 @@ import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
 import dev.catamaran.tool.explain.NodeEvent.UpgradeChecked;
 import dev.catamaran.tool.explain.NodeEvent.WentDown;
+import dev.catamaran.tool.explain.logs.LogLine;
 import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.List;

@@ -44,8 +44,94 @@ class PathPlannerTest {
 
         assertThat(ids(direct)).containsExactly("jump-over-2.2");
         assertThat(direct.stops().get(0).instead()).contains("migrate --from HOME");
-        assertThat(PathPlanner.plan(situation("1.4.1", "2.1.2"))).hasSize(2);
+        assertThat(PathPlanner.plan(situation("1.4.1", "2.0.4"))).hasSize(2);
         assertThat(PathPlanner.plan(situation("2.0.3", "2.2.2"))).hasSize(2);
+    }
+
+    @Test
+    void goesTo21Through204AndNamesTheSwitchThatTheDirectWayNeeds() {
+        Situation s = situation("1.4.2", "2.1.2");
+
+        assertThat(way(s, Kind.ROLLING).hops())
+                .extracting(Hop::title)
+                .containsExactly(
+                        "roll 1.4.2 to 2.0.4", "close the double write", "roll 2.0.4 to 2.1.2");
+        assertThat(way(s, Kind.DIRECT).stops())
+                .singleElement()
+                .extracting(Stop::what)
+                .asString()
+                .contains("nacos.core.support.upgrade.from.1x");
+    }
+
+    @Test
+    void closesTheDoubleWriteBeforeAClusterLeaves20Or21() {
+        for (String from : List.of("2.0.1", "2.0.4", "2.1.2")) {
+            Hop first = way(situation(from, "2.2.3"), Kind.ROLLING).hops().get(0);
+
+            assertThat(first.title()).as(from).isEqualTo("close the double write");
+            assertThat(first.checks()).anyMatch(check -> check.contains("upgraded=true"));
+        }
+        assertThat(way(situation("2.0.3", "2.0.4"), Kind.ROLLING).hops()).hasSize(1);
+        assertThat(way(situation("1.4.2", "2.0.3"), Kind.ROLLING).hops()).hasSize(2);
+    }
+
+    @Test
+    void anInexactVersionGetsTheStopsOfEveryReleaseThatItMayMean() {
+        for (String from : List.of("1.4.x", "1.4", "v1.4.*", "1.x", "1", "１。４")) {
+            assertThat(way(typed(from, "2.0.4"), Kind.ROLLING).stops())
+                    .as(from)
+                    .singleElement()
+                    .extracting(Stop::what)
+                    .asString()
+                    .startsWith("from 1.4.4 to 1.4.8, to 2.0.4: ");
+        }
+        assertThat(ids(way(typed("1.4.2", "2.x"), Kind.DIRECT)))
+                .containsExactly("upgrade-switch-off", "jump-over-2.2");
+        assertThat(way(typed("2.2.x", "2.2.3"), Kind.ROLLING).isOpen()).isTrue();
+        assertThat(ids(way(typed("2.3", "2.3.0"), Kind.ROLLING))).contains("rocksdb-downgrade");
+        assertThat(ids(way(typed("1.5", "2.5"), Kind.PARALLEL))).containsExactly("unknown-version");
+        assertThat(typed("2.4.3", "2.5").to()).isEqualTo(v("2.5.1"));
+    }
+
+    @Test
+    void readsVersionsAsTypedAndAsHomesTellThem() {
+        for (String wrong :
+                List.of("2.03", "2.0.03", "02.1.0", "1.4.", "1.4.y", "1.x.2", "latest", "")) {
+            assertThat(VersionRange.parse(wrong)).as(wrong).isEmpty();
+        }
+        assertThat(VersionRange.parse("Nacos V2.2.0.1 ").orElseThrow().releases())
+                .containsExactly(v("2.2.0.1"));
+        assertThat(VersionRange.ofHome("2.3.1 to 2.5").orElseThrow().span())
+                .isEqualTo("2.3.1 to 2.5.1");
+        assertThat(VersionRange.ofHome("1.0 to 1.3, or older").orElseThrow().span())
+                .isEqualTo("1.0.0 to 1.3.2");
+        assertThat(VersionRange.ofHome("3.0 or later").orElseThrow().releases())
+                .contains(v("3.0.0"), v("3.1.0"));
+    }
+
+    @Test
+    void namesTheLimitsOf23AndWhat30NeedsToStart() {
+        assertThat(PathText.of(situation("2.2.3", "2.3.0")))
+                .contains("1,024", "nacos.core.param.check.enabled");
+        assertThat(checksOf(way(situation("2.5.1", "3.0.3"), Kind.ROLLING), "roll 2.5.1 to 3.0.3"))
+                .anyMatch(check -> check.contains("Java 17"))
+                .anyMatch(check -> check.contains("even with nacos.core.auth.enabled=false"));
+    }
+
+    @Test
+    void takesTwoSnapshotsWithJsonAndAToken() {
+        for (String from : List.of("2.5.1", "3.0.1")) {
+            assertThat(way(situation(from, "3.1.0"), Kind.ROLLING).hops().get(0).commands().get(0))
+                    .contains("twice", "application/json", "Bearer $TOKEN");
+        }
+    }
+
+    @Test
+    void migratesNothingOnceClientsHaveMoved() {
+        List<Hop> hops = way(situation("1.4.2", "2.5.1"), Kind.PARALLEL).hops();
+
+        assertThat(hops.get(hops.size() - 1).commands())
+                .noneMatch(command -> command.contains("catamaran migrate"));
     }
 
     @Test
@@ -217,6 +303,16 @@ class PathPlannerTest {
 
     private static Situation situation(String from, String to) {
         return new Situation(v(from), v(to), 3, Storage.UNKNOWN, OptionalLong.empty());
+    }
+
+    private static Situation typed(String from, String to) {
+        return new Situation(
+                VersionRange.parse(from).orElseThrow(),
+                VersionRange.parse(to).orElseThrow(),
+                3,
+                false,
+                Storage.UNKNOWN,
+                OptionalLong.empty());
     }
 
     private static MemberVersion v(String text) {
