@@ -51,6 +51,14 @@
       <groupId>org.opentest4j</groupId>
       <artifactId>opentest4j</artifactId>
     </dependency>
+    <!-- only so that the release archive is made before the suites run -->
+    <dependency>
+      <groupId>dev.catamaran</groupId>
+      <artifactId>release</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- scripted 1.x servers -->
     <dependency>
       <groupId>dev.catamaran</groupId>

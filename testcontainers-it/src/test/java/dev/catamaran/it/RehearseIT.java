@@ -2,6 +2,7 @@ package dev.catamaran.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.it.release.UnpackedRelease;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import java.io.IOException;
@@ -30,9 +31,12 @@ class RehearseIT {
     private int run(String... args) throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(List.of("rehearse"));
         options.addAll(Arrays.asList(args));
+        return run(new ProcessBuilder(Distribution.here().tool(options.toArray(String[]::new))));
+    }
+
+    private int run(ProcessBuilder command) throws IOException, InterruptedException {
         Process process =
-                new ProcessBuilder(Distribution.here().tool(options.toArray(String[]::new)))
-                        .redirectOutput(folder.resolve("out").toFile())
+                command.redirectOutput(folder.resolve("out").toFile())
                         .redirectError(folder.resolve("err").toFile())
                         .start();
         try {
@@ -49,9 +53,13 @@ class RehearseIT {
 
     @Test
     void playsTheWholeUpgradeAndLosesNothing() throws Exception {
-        Path page = folder.resolve("report.html");
+        UnpackedRelease release = UnpackedRelease.in(folder).readOnly();
+        Path page = release.userHome().resolve("report.html");
 
-        int exit = run("--json", "--dwell", "1", "--report", page.toString());
+        int exit =
+                run(
+                        release.verb(
+                                "rehearse", "--json", "--dwell", "1", "--report", page.toString()));
 
         assertThat(exit).as("%s%n%s", read("err"), read("out")).isZero();
         JsonNode report = JsonMapper.shared().readTree(read("out"));

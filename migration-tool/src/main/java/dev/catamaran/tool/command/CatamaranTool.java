@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.job.NoJournalException;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Set;
@@ -35,6 +36,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             MigrateCommand.class,
             VerifyCommand.class,
             JobsCommand.class,
+            WarmUpCommand.class,
             ManCommand.class,
             CompletionCommand.class
         },
@@ -108,6 +110,11 @@ public final class CatamaranTool implements Runnable {
 
     /** Runs one verb and ends the process with its exit code. */
     public static void main(String[] args) {
+        // Java asks the user database, which has no home for system accounts and in containers
+        String home = System.getenv("HOME");
+        if (home != null && !new File(System.getProperty("user.home", "")).isDirectory()) {
+            System.setProperty("user.home", home);
+        }
         try {
             System.exit(commandLine().execute(args));
         } catch (OutOfMemoryError e) {

@@ -1,0 +1,21 @@
+# An image that takes the place of nacos/nacos-server: see docs/install.md.
+#   mvn -B -DskipTests package && docker build -t catamaran .
+ARG BASE=eclipse-temurin:17-jre
+FROM ${BASE}
+
+# health checks that were written for Nacos call curl
+RUN command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
+
+ADD target/catamaran-*.tar.gz /opt/
+COPY release/docker-entrypoint.sh /home/nacos/bin/docker-startup.sh
+COPY release/application.properties /home/nacos/conf/
+
+ENV PATH=/opt/catamaran/bin:$PATH \
+    BASE_DIR=/home/nacos \
+    CLUSTER_CONF=/home/nacos/conf/cluster.conf
+RUN ln -s /opt/catamaran-* /opt/catamaran && catamaran warm-up
+ENV CATAMARAN_LISTEN=all
+
+WORKDIR /home/nacos
+EXPOSE 8848 9848 9849 7848
+ENTRYPOINT ["/home/nacos/bin/docker-startup.sh"]
