@@ -1,0 +1,8 @@
+package dev.catamaran.tool.config;
+
+/**
+ * An item that is to be written to a target.
+ *
+ * @param replaces whether the target has another version of it
+ */
+record Change(Item item, boolean replaces) {}

@@ -1,0 +1,28 @@
+package dev.catamaran.tool.config;
+
+import java.util.List;
+import java.util.Map;
+
+/** A namespace that an operator has created; the default namespace is none. */
+public record Namespace(String id, String name, String description) implements Item {
+
+    @Override
+    public Kind kind() {
+        return Kind.NAMESPACE;
+    }
+
+    @Override
+    public List<String> identity() {
+        return List.of(id);
+    }
+
+    @Override
+    public Map<String, String> fields() {
+        return Map.of("name", name, "description", description);
+    }
+
+    @Override
+    public String label() {
+        return "namespace " + id;
+    }
+}

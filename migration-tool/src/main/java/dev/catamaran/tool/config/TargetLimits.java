@@ -1,0 +1,278 @@
+package dev.catamaran.tool.config;
+
+import dev.catamaran.tool.live.Generation;
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.ServerCall;
+import dev.catamaran.tool.live.ServerKind;
+import dev.catamaran.tool.live.ServerReply;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out, without changing anything, whether a target can hold an item. Limits that depend on
+ * the target's settings are probed with requests that store nothing.
+ */
+final class TargetLimits implements ConfigPlan.Target {
+
+    private static final Set<String> TYPES =
+            Set.of("properties", "xml", "json", "text", "html", "yaml", "unset");
+
+    /** Names that every version takes; for others the server is asked. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,128}");
+
+    private static final Pattern PLAIN_NAMESPACE = Pattern.compile("[\\w-]{0,64}");
+    private static final Pattern NAMESPACE_ID = Pattern.compile("[\\w-]{1,128}");
+    private static final Pattern NAMESPACE_NAME_SINCE_2_3 = Pattern.compile("[^@#$%^&*]+");
+
+    /** A server that says this has read the whole form. */
+    private static final Pattern REFUSED_DATA_ID = Pattern.compile("invalid dataId|is illegal");
+
+    private static final int MAX_DESCRIPTION = 128;
+    private static final int MAX_TAGS = 5;
+    private static final int MAX_TAG = 64;
+    private static final int MAX_USE_AND_EFFECT = 32;
+    private static final int MAX_SCHEMA = 32_768;
+
+    private final ConfigClient client;
+    private final ServerKind kind;
+    private final int parallel;
+    private final @Nullable ColumnLimits columns;
+    private @Nullable Boolean holdsFourByteCharacters;
+    private long largestTaken;
+    private long smallestRefused = Long.MAX_VALUE;
+
+    TargetLimits(ConfigServer target) throws IOException {
+        this.client = target.client();
+        this.kind = client.kind();
+        this.parallel = target.parallel();
+        Optional<ConfigDatabase> database = target.database();
+        this.columns =
+                database.isEmpty() ? null : ColumnLimits.read(database.get(), kind.isAtLeast(2, 5));
+    }
+
+    /** The item as the target would store it: a type that it does not know becomes text. */
+    @Override
+    public Item asStored(Item item) {
+        if (item instanceof Config config && kind.isAtLeast(1, 4)) {
+            boolean known =
+                    TYPES.contains(config.type())
+                            || (config.type().equals("toml") && kind.isAtLeast(2, 3));
+            return known ? config : config.withType(Config.DEFAULT_TYPE);
+        }
+        return item;
+    }
+
+    @Override
+    public void findDeleted(Iterable<String> keys, Map<String, Boolean> deleted)
+            throws IOException {
+        Workers.forEach(
+                keys,
+                parallel,
+                key -> 0,
+                key -> {
+                    ConfigKey name = ConfigKey.ofIndexKey(key);
+                    if (whyNotKey(name).isEmpty() && client.hasHistory(name)) {
+                        deleted.put(key, true);
+                    }
+                });
+    }
+
+    @Override
+    public Optional<String> whyNot(Item item) throws IOException {
+        Optional<String> why = byRule(item, kind);
+        if (why.isEmpty() && item instanceof Release release) {
+            why = whyNotKey(release.key());
+            why = why.isPresent() ? why : whyNotSize(release);
+        }
+        return why.isPresent() ? why : whyNotText(item);
+    }
+
+    /** The limits that are fixed in Nacos's code. */
+    static Optional<String> byRule(Item item, ServerKind kind) {
+        if (item instanceof Item.Unsupported) {
+            return Optional.of("only configs and betas are carried. Publish it by hand");
+        }
+        if (item instanceof Namespace namespace) {
+            return byRule(namespace, kind);
+        }
+        if (!(item instanceof Release release)) {
+            return Optional.empty();
+        }
+        if (release.key().namespace().equals(ConfigKey.PUBLIC) && mergesPublic(kind)) {
+            return Optional.of(
+                    "the source keeps the namespace id 'public' apart from the default namespace,"
+                            + " and the target would merge the two. At the source, move the config"
+                            + " to the default namespace or delete it");
+        }
+        if (release.content().isBlank()) {
+            return Optional.of("Nacos publishes no blank content. Fill or delete it at the source");
+        }
+        if (release instanceof Beta beta) {
+            // without its header, the request would replace the config for all clients
+            return beta.ips().isBlank() || !beta.ips().matches("[ -~]+")
+                    ? Optional.of("its list of addresses is empty or not ASCII. Publish it again")
+                    : Optional.empty();
+        }
+        return tooLong((Config) release).map(what -> what + ". Shorten it at the source");
+    }
+
+    private static Optional<String> byRule(Namespace namespace, ServerKind kind) {
+        if (ConfigClient.isBefore12(kind)) {
+            return Optional.of("Nacos before 1.2 chooses namespace ids itself. Upgrade the target");
+        }
+        if (namespace.id().equals(ConfigKey.PUBLIC) && mergesPublic(kind)) {
+            return Optional.of(
+                    "the target takes this id for its default namespace. Delete it at the source");
+        }
+        if (!NAMESPACE_ID.matcher(namespace.id()).matches()) {
+            return Optional.of(
+                    "its id has more than letters, digits, _ and -. Insert its row into the"
+                            + " target's table tenant_info");
+        }
+        if (kind.isAtLeast(2, 3) && !NAMESPACE_NAME_SINCE_2_3.matcher(namespace.name()).matches()) {
+            return Optional.of(
+                    "Nacos 2.3 and later take no name with one of @#$%^&*. Rename it at the"
+                            + " source");
+        }
+        return Optional.empty();
+    }
+
+    /** True also where the version is not known, as behind a Catamaran member. */
+    private static boolean mergesPublic(ServerKind kind) {
+        if (kind.generation() == Generation.V1X) {
+            return false;
+        }
+        return !kind.isAtLeast(2, 0)
+                || (kind.isAtLeast(2, 5) && !kind.version().startsWith("2.5.0"));
+    }
+
+    private static Optional<String> tooLong(Config config) {
+        String[] tags = config.tags().split(",", -1);
+        Config.Details details = config.details();
+        if (config.description().length() > MAX_DESCRIPTION) {
+            return Optional.of("its description has more than " + MAX_DESCRIPTION + " characters");
+        }
+        if (tags.length > MAX_TAGS || Stream.of(tags).anyMatch(tag -> tag.length() > MAX_TAG)) {
+            return Optional.of(
+                    "its list of tags has more than %d, or one of more than %d characters"
+                            .formatted(MAX_TAGS, MAX_TAG));
+        }
+        if (details != null
+                && (details.use().length() > MAX_USE_AND_EFFECT
+                        || details.effect().length() > MAX_USE_AND_EFFECT
+                        || details.schema().length() > MAX_SCHEMA)) {
+            return Optional.of("its use, effect or schema is longer than Nacos takes");
+        }
+        return Optional.empty();
+    }
+
+    /** Nacos checks the key of a read as it checks that of a write. */
+    private Optional<String> whyNotKey(ConfigKey key) throws IOException {
+        if (PLAIN_NAME.matcher(key.dataId()).matches()
+                && PLAIN_NAME.matcher(key.group()).matches()
+                && PLAIN_NAMESPACE.matcher(key.namespace()).matches()) {
+            return Optional.empty();
+        }
+        try {
+            client.read(key);
+            return Optional.empty();
+        } catch (ConfigClient.IllegalKeyException e) {
+            return Optional.of(
+                    "the target refuses its key (%s). Rename it at the source%s"
+                            .formatted(
+                                    e.getMessage(),
+                                    kind.isAtLeast(2, 3)
+                                            ? ", or set nacos.core.param.check.enabled=false at the"
+                                                    + " target"
+                                            : ""));
+        }
+    }
+
+    private Optional<String> whyNotSize(Release release) throws IOException {
+        String content = release.content();
+        if (content.length() < Form.SMALL) {
+            return Optional.empty();
+        }
+        long bytes = client.form(release).compact().length;
+        if (bytes > largestTaken && bytes < smallestRefused) {
+            // a server that does not explain even a small request cannot be probed
+            if (readsForm(release.key(), content) || !readsForm(release.key(), "small")) {
+                largestTaken = bytes;
+            } else {
+                smallestRefused = bytes;
+            }
+        }
+        return bytes < smallestRefused
+                ? Optional.empty()
+                : Optional.of(
+                        ("the target takes no request of %d bytes. Raise"
+                             + " server.tomcat.max-http-form-post-size there, and the limit of a"
+                             + " proxy before it")
+                                .formatted(bytes));
+    }
+
+    /** Sends the content under a data id that no Nacos accepts. */
+    private boolean readsForm(ConfigKey key, String content) throws RefusedException {
+        ConfigKey illegal =
+                new ConfigKey(key.namespace(), key.group(), "!".repeat(key.dataId().length()));
+        ServerCall call = client.publication(Config.of(illegal, content));
+        return answer(call)
+                .filter(reply -> REFUSED_DATA_ID.matcher(reply.text()).find())
+                .isPresent();
+    }
+
+    private Optional<String> whyNotText(Item item) throws IOException {
+        if (columns != null) {
+            return columns.whyNot(item);
+        }
+        if (!(item instanceof Release release)
+                || !ColumnLimits.hasFourByteCharacter(release.content())) {
+            return Optional.empty();
+        }
+        if (holdsFourByteCharacters == null) {
+            // MySQL fails a search for a character that the column cannot hold
+            holdsFourByteCharacters =
+                    !searches("plain")
+                            || searches(Character.toString(0x1F600))
+                            || !searches("plain");
+        }
+        return holdsFourByteCharacters
+                ? Optional.empty()
+                : Optional.of(
+                        "the target's database cannot hold its four-byte characters, such as emoji."
+                                + " Convert the columns content of config_info, his_config_info,"
+                                + " config_info_beta and config_info_gray to utf8mb4");
+    }
+
+    /** Servers before 2.2 have no search in contents. */
+    private boolean searches(String text) throws RefusedException {
+        ServerCall call =
+                client.isV3()
+                        ? client.search("blur", "*").with("configDetail", text)
+                        : ServerCall.of("GET", "/v2/cs/config/searchDetail")
+                                .with("search", "blur")
+                                .with("tenant", "*")
+                                .with("group", "")
+                                .with("dataId", "")
+                                .with("config_detail", text);
+        return answer(call.with("pageNo", "1").with("pageSize", "1"))
+                .filter(ServerReply::isOk)
+                .isPresent();
+    }
+
+    /** Empty if the server drops the connection or stays silent, as it may on a failed probe. */
+    private Optional<ServerReply> answer(ServerCall call) throws RefusedException {
+        try {
+            return Optional.of(client.server().once(call));
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException noAnswer) {
+            return Optional.empty();
+        }
+    }
+}

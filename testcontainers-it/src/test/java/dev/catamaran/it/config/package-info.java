@@ -1,0 +1,2 @@
+/** Configs, namespaces and users, read from and carried between Nacos servers. */
+package dev.catamaran.it.config;
