@@ -70,7 +70,14 @@ final class MirrorGuards {
                     reason(
                             Rule.SOURCE_INCOMPLETE,
                             "the primary is not known to hold everything it should",
-                            "wait until every group of the primary has a leader and has loaded"));
+                            mirror.neverBalancing().stream()
+                                            .anyMatch(
+                                                    found ->
+                                                            found.rule()
+                                                                    .equals("record-unreadable"))
+                                    ? "mend the unreadable records that never-balancing names"
+                                    : "wait until every group of the primary has a leader and has"
+                                            + " loaded"));
         }
     }
 
