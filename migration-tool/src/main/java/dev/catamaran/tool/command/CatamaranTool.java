@@ -27,6 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             AuditCommand.class,
             DoctorCommand.class,
             PlanCommand.class,
+            SchemaCommand.class,
             CompanionCommand.class,
             InspectCommand.class,
             RebuildCommand.class,

@@ -11,7 +11,14 @@ import java.util.SortedMap;
  * What is to be done to homes, decided: it is kept in the journal of jobs, carried out, and after a
  * crash read from there and carried out again, which does no harm.
  */
-sealed interface HomeOrder permits ApplyOrder, BackupOrder, ForgetOrder, RestoreOrder, UndoOrder {
+sealed interface HomeOrder
+        permits ApplyOrder,
+                BackupOrder,
+                DerbyOrder,
+                ForgetOrder,
+                RestoreOrder,
+                SchemaOrder,
+                UndoOrder {
 
     /** The verb, as the journal names it. */
     String verb();

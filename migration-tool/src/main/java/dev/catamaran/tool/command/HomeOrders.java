@@ -63,6 +63,8 @@ final class HomeOrders {
                                                                             from.text("id")
                                                                                     .orElse(""),
                                                                             home)));
+            case SchemaOrder.VERB -> SchemaOrder.of(from);
+            case DerbyOrder.VERB -> DerbyOrder.of(from);
             default -> Optional.empty();
         };
     }

@@ -46,7 +46,7 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     /** Empty, and said aloud, where PostgreSQL is not installed. */
-    static Optional<DatabaseServer> postgres(Path folder) throws Exception {
+    public static Optional<DatabaseServer> postgres(Path folder) throws Exception {
         Optional<Path> bin = newest(Path.of("/usr/lib/postgresql"));
         if (bin.isEmpty()) {
             return missing("postgresql");
