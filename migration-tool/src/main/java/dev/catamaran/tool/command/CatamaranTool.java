@@ -23,6 +23,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "VERB",
         subcommands = {
             RehearseCommand.class,
+            StatusCommand.class,
+            PhaseCommand.class,
+            HoldCommand.class,
+            ReleaseCommand.class,
             ExplainCommand.class,
             AuditCommand.class,
             DoctorCommand.class,

@@ -25,6 +25,9 @@ class HelpTest {
     /** These are told in the index, by their help, and in the runbooks. */
     private static final List<String> WITHOUT_PAGE = List.of("completion", "man", "rehearse");
 
+    private static final Map<String, String> SHARED_PAGES =
+            Map.of("restore", "backup", "phase", "status", "hold", "status", "release", "status");
+
     private static final List<String> TAKES_JOBS =
             List.of("migrate", "verify", "export", "jobs", "rebuild", "backup", "restore");
 
@@ -117,8 +120,7 @@ class HelpTest {
                 continue;
             }
             String page =
-                    Files.readString(
-                            DOCS.resolve(name.equals("restore") ? "backup.md" : name + ".md"));
+                    Files.readString(DOCS.resolve(SHARED_PAGES.getOrDefault(name, name) + ".md"));
             verb.getCommandSpec().options().stream()
                     .map(option -> option.longestName())
                     .filter(option -> !everywhere.contains(option))
