@@ -1,12 +1,14 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.vitals.ContextPath;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,8 @@ import picocli.CommandLine.ParameterException;
 
 /** The login of the verbs that ask every server of a cluster. */
 final class ClusterLogin {
+
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
     @Mixin private SourceLogin user = new SourceLogin();
 
@@ -36,9 +40,10 @@ final class ClusterLogin {
      */
     ClusterAccess access(List<String> written, List<URI> servers, CommandSpec verb)
             throws IOException {
-        String context = ContextPath.of(servers, context(written));
+        String context = located(servers, context(written));
         if (tokenFile != null) {
-            String token = new Passwords("FROM", verb).password(tokenFile, Map.of());
+            String token =
+                    SavedText.strip(new Passwords("FROM", verb).password(tokenFile, Map.of()));
             if (!token.matches("[ -~]+")) {
                 throw new ParameterException(
                         verb.commandLine(),
@@ -50,6 +55,23 @@ final class ClusterLogin {
         return credentials.isNone()
                 ? new ClusterAccess(context, "")
                 : ClusterAccess.logIn(servers, context, credentials);
+    }
+
+    /** The context path of the first server that answers, which may be the root. */
+    private static String located(List<URI> servers, String written) {
+        for (URI base : servers) {
+            try (LiveServer server =
+                    new LiveServer(
+                            new ServerAddress(base.toString(), written),
+                            Credentials.NONE,
+                            ANSWER_LIMIT,
+                            ANSWER_LIMIT)) {
+                return server.locate().context();
+            } catch (IOException silent) {
+                // the verb names who does not answer
+            }
+        }
+        return written;
     }
 
     /** The address of a console page or of the dashboard, copied from a browser, names none. */

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.live.ClusterAccess;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,8 +69,7 @@ public final class AuditReader {
             if (bytes.length > MAX_FILE) {
                 throw new IOException(file + " is larger than " + MAX_FILE + " bytes");
             }
-            String text = new String(bytes, StandardCharsets.UTF_8);
-            return AuditLines.of(file.toString(), text.lines().toList());
+            return AuditLines.of(file.toString(), SavedText.lines(bytes));
         }
     }
 }

@@ -17,6 +17,7 @@ import dev.catamaran.tool.explain.NodeEvent.MembersChanged;
 import dev.catamaran.tool.explain.NodeEvent.NotInConfiguration;
 import dev.catamaran.tool.explain.NodeEvent.ReadRefused;
 import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
+import dev.catamaran.tool.explain.NodeEvent.StandaloneElection;
 import dev.catamaran.tool.explain.NodeEvent.StartFailed;
 import dev.catamaran.tool.explain.NodeEvent.StartSucceeded;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
@@ -98,7 +99,7 @@ final class Grammar {
         lines.put("Disable Double write, stop and clean", new DoubleWriteClosed());
         lines.put("Check double write closed", new DoubleWriteClosed());
         lines.put("[IS LEADER] no leader is available now", new LegacyNoLeader());
-        lines.put("leader timeout, start voting", new LegacyElection());
+
         lines.put("[RAFT] make remote as leader", new LegacyLed());
         lines.put("[RAFT] received beat with", new LegacyLed());
         lines.put("[RAFT] send beat with", new LegacyLed());
@@ -118,6 +119,12 @@ final class Grammar {
                         "^\\[NACOS-DISTRO] healthy server list changed,"
                                 + " old: \\[([^\\]]*)], new: \\[([^\\]]*)]"),
                 m -> new HealthyListChanged(list(m.group(1)), list(m.group(2))));
+        forms.put(
+                Pattern.compile("^leader timeout, start voting(.*)"),
+                m ->
+                        m.group(1).contains("\"state\":\"CANDIDATE\"")
+                                ? new StandaloneElection()
+                                : new LegacyElection());
         forms.put(
                 Pattern.compile("^vote (\\S+) as leader, term: (\\d{1,18})"),
                 m -> new LegacyVote(m.group(1), Long.parseLong(m.group(2))));

@@ -87,7 +87,7 @@ final class HopRules {
                         "releases from " + s.from() + " to " + s.to() + " need preparation",
                         "none of this can be seen from outside, so none of it was checked",
                         List.of(),
-                        checks.stream().map(check -> "see to it that " + check).toList()));
+                        checks.stream().map(check -> "check: " + check).toList()));
     }
 
     private static Finding notUpgraded(LiveNode node, VersionRange to) {

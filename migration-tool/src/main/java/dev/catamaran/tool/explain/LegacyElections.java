@@ -8,6 +8,7 @@ import dev.catamaran.tool.explain.NodeEvent.LegacyLoaded;
 import dev.catamaran.tool.explain.NodeEvent.LegacyNoLeader;
 import dev.catamaran.tool.explain.NodeEvent.LegacyStopped;
 import dev.catamaran.tool.explain.NodeEvent.LegacyVote;
+import dev.catamaran.tool.explain.NodeEvent.StandaloneElection;
 import dev.catamaran.tool.explain.NodeEvent.WentDown;
 import dev.catamaran.tool.explain.NodeEvent.WentUp;
 import java.time.Duration;
@@ -39,7 +40,9 @@ final class LegacyElections {
     }
 
     static boolean isLed(NodeEvent event) {
-        return event instanceof LegacyLeader || event instanceof LegacyLed;
+        return event instanceof LegacyLeader
+                || event instanceof LegacyLed
+                || event instanceof StandaloneElection;
     }
 
     /**

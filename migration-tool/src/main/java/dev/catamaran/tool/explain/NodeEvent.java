@@ -59,6 +59,12 @@ sealed interface NodeEvent {
     /** It heard from no leader of the 1.x raft, and began an election. */
     record LegacyElection() implements NodeEvent {}
 
+    /**
+     * A standalone server began an election, as 1.3.2 does every 15 to 20 s without harm. Only such
+     * a server names a candidate as its leader; a member of a cluster names none.
+     */
+    record StandaloneElection() implements NodeEvent {}
+
     /** It followed or led the 1.x raft, which therefore had a leader. */
     record LegacyLed() implements NodeEvent {}
 

@@ -12,6 +12,7 @@ import dev.catamaran.tool.explain.NodeEvent.MembersChanged;
 import dev.catamaran.tool.explain.NodeEvent.NotInConfiguration;
 import dev.catamaran.tool.explain.NodeEvent.ReadRefused;
 import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
+import dev.catamaran.tool.explain.NodeEvent.StandaloneElection;
 import dev.catamaran.tool.explain.NodeEvent.StartFailed;
 import dev.catamaran.tool.explain.NodeEvent.StartSucceeded;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
@@ -57,6 +58,7 @@ final class RaftRules {
         found.addAll(termJumps());
         found.addAll(leaderless());
         new LegacyElections(story).finding().ifPresent(found::add);
+        story.latest(StandaloneElection.class).map(this::standalone).ifPresent(found::add);
         emptyStart().ifPresent(found::add);
         story.latest(JoinFailed.class)
                 .map(e -> joinFailed(e).endedAt(story.firstAfter(e.last(), RaftRules::isLeader)))
@@ -161,6 +163,26 @@ final class RaftRules {
                                                 + " node), or catamaran rebuild plan --map OLD=NEW"
                                                 + " HOME... --out PLAN (several)"))
                         .endedAt(readdressed(first)));
+    }
+
+    private Finding standalone(Entry entry) {
+        return new Finding(
+                "standalone-elections",
+                Severity.NOTE,
+                0,
+                story.node(),
+                Times.of(entry),
+                "the server logs election after election, and runs in standalone mode",
+                "a standalone server is its own leader and takes writes whatever these elections"
+                        + " give",
+                List.of(
+                        entry.place()
+                                + ": leader timeout, start voting, "
+                                + entry.count()
+                                + " times"),
+                List.of(
+                        "nothing, unless it should be in a cluster: then start it without -m"
+                                + " standalone"));
     }
 
     private Optional<Finding> switched() {

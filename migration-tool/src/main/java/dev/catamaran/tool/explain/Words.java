@@ -17,6 +17,7 @@ import dev.catamaran.tool.explain.NodeEvent.MembersChanged;
 import dev.catamaran.tool.explain.NodeEvent.NotInConfiguration;
 import dev.catamaran.tool.explain.NodeEvent.ReadRefused;
 import dev.catamaran.tool.explain.NodeEvent.RedirectRefused;
+import dev.catamaran.tool.explain.NodeEvent.StandaloneElection;
 import dev.catamaran.tool.explain.NodeEvent.StartFailed;
 import dev.catamaran.tool.explain.NodeEvent.StartSucceeded;
 import dev.catamaran.tool.explain.NodeEvent.StoreFailed;
@@ -74,6 +75,7 @@ final class Words {
                 LegacyVote.class,
                 e -> "1.x raft: voted for " + e.candidate() + ", term " + e.term());
         put(words, LegacyElection.class, e -> "1.x raft: began an election");
+        put(words, StandaloneElection.class, e -> "1.x raft: idle election of a standalone server");
         put(words, LegacyLed.class, e -> "1.x raft: works under a leader");
         put(words, GroupOpened.class, e -> "group " + e.group() + ": opened");
         put(words, StartSucceeded.class, e -> "start finished");

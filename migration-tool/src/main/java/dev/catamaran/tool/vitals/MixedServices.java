@@ -43,10 +43,10 @@ record MixedServices(List<String> found, int unread) {
             }
             for (Map.Entry<String, JsonNode> one :
                     VitalsReader.json(names.text()).path("services").properties()) {
-                for (JsonNode name : one.getValue()) {
+                for (String name : withGroups(http, base, one.getKey(), one.getValue())) {
                     if (all++ < MAX_SERVICES) {
                         looked++;
-                        look(http, base, one.getKey(), name.asString("")).ifPresent(found::add);
+                        look(http, base, one.getKey(), name).ifPresent(found::add);
                     }
                 }
             }
@@ -54,6 +54,32 @@ record MixedServices(List<String> found, int unread) {
             return new MixedServices(found, Math.max(1, all - looked));
         }
         return new MixedServices(found, all - looked);
+    }
+
+    /** Nacos 1.x leaves the group out of these names, but its catalog has it. */
+    private static List<String> withGroups(
+            HttpLook http, URI base, String namespace, JsonNode listed) throws IOException {
+        List<String> names = listed.valueStream().map(name -> name.asString("")).toList();
+        if (names.stream().allMatch(name -> name.contains("@@"))) {
+            return names;
+        }
+        Answer catalog =
+                http.get(
+                        base,
+                        "/nacos/v1/ns/catalog/services?withInstances=false&pageNo=1&serviceNameParam=&groupNameParam=&pageSize="
+                                + Integer.MAX_VALUE
+                                + "&namespaceId="
+                                + encoded(namespace));
+        JsonNode services = VitalsReader.json(catalog.text()).path("serviceList");
+        return services.isEmpty()
+                ? names
+                : services.valueStream()
+                        .map(
+                                one ->
+                                        one.path("groupName").asString("")
+                                                + "@@"
+                                                + one.path("name").asString(""))
+                        .toList();
     }
 
     private static Optional<String> look(HttpLook http, URI base, String namespace, String name)

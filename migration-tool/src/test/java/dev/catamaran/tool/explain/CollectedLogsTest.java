@@ -198,6 +198,8 @@ class CollectedLogsTest {
         write(NAME + ".6", "10:01:00 Downgrade to 1.X\n");
         Files.createSymbolicLink(folder.resolve(NAME + ".7"), folder.resolve("gone"));
         write("naming-raft.log", "");
+        write("data/empty-snapshot.zip", "PK\5\6" + "\0".repeat(18));
+        write("data/protocol/raft/g/log/000004.log", "a log of RocksDB");
 
         Explain.Answer answer = Explain.logs(List.of(folder));
 

@@ -280,6 +280,22 @@ class ExamineTest {
     }
 
     @Test
+    void findsAMixedServiceOf1xOutsideTheDefaultGroup() throws Exception {
+        try (FakeServer server = server("1.4.6")) {
+            server.with("/nacos/v1/ns/service/names", "{\"services\":{\"public\":[\"mixed\"]}}")
+                    .with(
+                            "/nacos/v1/ns/catalog/services",
+                            "{\"serviceList\":[{\"name\":\"mixed\",\"groupName\":\"G1\"}],\"count\":1}")
+                    .with(
+                            "/nacos/v1/ns/instance/list?namespaceId=public&serviceName=G1%40%40mixed",
+                            "{\"hosts\":[{\"ephemeral\":true},{\"ephemeral\":false}]}");
+
+            assertThat(finding(server, "services-never-balance").path("evidence").toString())
+                    .contains("G1@@mixed");
+        }
+    }
+
+    @Test
     void repeatsWhatAServerSaysThatDoesNotBecomeReady() throws Exception {
         try (FakeServer server = server("2.4.1")) {
             server.with("/nacos/v1/console/health/readiness", "500 naming not in readiness\n");

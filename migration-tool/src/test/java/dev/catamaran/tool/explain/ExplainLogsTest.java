@@ -73,6 +73,17 @@ class ExplainLogsTest {
     }
 
     @Test
+    void tellsAClusterWithoutALeaderFromAStandaloneServerThatAlsoKeepsVoting() throws IOException {
+        Explained cluster = explain(log("1.3.2-no-majority", "naming-raft.log.gz"));
+        Explained standalone = explain(log("1.3.2-standalone", "naming-raft.log.gz"));
+
+        assertThat(ids(cluster)).containsExactly("legacy-raft-without-leader");
+        assertThat(cluster.needsAction()).isTrue();
+        assertThat(ids(standalone)).containsExactly("standalone-elections");
+        assertThat(standalone.needsAction()).isFalse();
+    }
+
+    @Test
     void tellsTheOneWaySwitchOf142() throws IOException {
         log("1.4.2", "alipay-jraft.log.gz");
         log("1.4.2", "protocol-raft.log.gz");

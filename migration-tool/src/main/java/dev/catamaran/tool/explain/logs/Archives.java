@@ -78,7 +78,7 @@ final class Archives {
             try (InputStream plain = new XZInputStream(in, XZ_MEMORY_KIB)) {
                 unpack(plain, visitor, layers - 1);
             }
-        } else if (magic.startsWith(ZIP)) {
+        } else if (magic.startsWith(ZIP) || magic.startsWith(Integer.toHexString(ZIP_END))) {
             zip(in, visitor);
         } else {
             refuseUnsupported(magic);

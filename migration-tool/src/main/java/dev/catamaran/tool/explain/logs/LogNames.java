@@ -12,8 +12,12 @@ final class LogNames {
     private static final Pattern NACOS_LOG =
             Pattern.compile("(?i)naming-server|naming-raft|protocol-raft|alipay-jraft");
 
-    /** Docker's json-file driver and the kubelet name the output of a container so. */
-    private static final Pattern CONTAINER_LOG = Pattern.compile("(.*-json|\\d+)\\.log.*");
+    /**
+     * Docker's json-file driver and the kubelet name the output of a container so; RocksDB has
+     * 000004.log.
+     */
+    private static final Pattern CONTAINER_LOG =
+            Pattern.compile("(.*-json|0|[1-9]\\d{0,3})\\.log.*");
 
     private static final Pattern BUNDLE =
             Pattern.compile("(?i).*\\.(zip|7z|rar|tgz|txz|tar(\\.\\w+)?)");
