@@ -1,0 +1,77 @@
+package dev.catamaran.tool.bridge.sync;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.ClusterPair;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** Serves a bridge's state to Prometheus at {@code /metrics}. */
+public final class MetricsServer implements AutoCloseable {
+
+    private final PrometheusMeterRegistry registry =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final ExecutorService threads = Executors.newFixedThreadPool(2);
+    private final HttpServer server;
+    private final Bridge bridge;
+
+    /** Starts to listen. */
+    public MetricsServer(InetSocketAddress address, Bridge bridge, ClusterPair pair)
+            throws IOException {
+        this.bridge = bridge;
+        server = HttpServer.create(address, 0);
+        gauge("active", status -> status.active() ? 1 : 0);
+        gauge("services", Status::services);
+        gauge("problems", Status::problems);
+        register(pair.older(), Status::oldCluster);
+        register(pair.newer(), Status::newCluster);
+        server.createContext("/metrics", this::scrape);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    private void register(Cluster cluster, Function<Status, Status.Side> side) {
+        String[] tags = {"cluster", cluster.side()};
+        gauge("up", status -> side.apply(status).answering() ? 1 : 0, tags);
+        gauge("holding", status -> side.apply(status).holding() ? 1 : 0, tags);
+        gauge("copies", status -> side.apply(status).copies(), tags);
+        gauge("held", status -> side.apply(status).held(), tags);
+        gauge("pending", status -> side.apply(status).pending(), tags);
+        FunctionCounter.builder("catamaran.bridge.calls", cluster, Cluster::calls)
+                .tags(tags)
+                .register(registry);
+    }
+
+    private void gauge(String name, ToDoubleFunction<Status> value, String... tags) {
+        Gauge.builder("catamaran.bridge." + name, () -> value.applyAsDouble(bridge.status()))
+                .tags(tags)
+                .register(registry);
+    }
+
+    private void scrape(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] body = registry.scrape().getBytes(UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+        registry.close();
+    }
+}
