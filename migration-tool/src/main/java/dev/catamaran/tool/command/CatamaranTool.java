@@ -33,6 +33,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PlanCommand.class,
             SchemaCommand.class,
             CompanionCommand.class,
+            BridgeCommand.class,
             InspectCommand.class,
             RebuildCommand.class,
             BackupCommand.class,
