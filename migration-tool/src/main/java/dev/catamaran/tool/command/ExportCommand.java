@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
             "  catamaran export --from /backup/nacos-1 /backup/nacos-2 --out nacos.jsonl",
             "",
             "The file may hold passwords of health checkers and is readable for you only.",
-            "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused (nothing was written)."
+            "Exit codes: 0 written, 1 failed or incomplete, 2 wrong usage, 3 refused",
+            "(nothing was written)."
         })
 final class ExportCommand implements Callable<Integer> {
 
@@ -71,6 +73,13 @@ final class ExportCommand implements Callable<Integer> {
     private boolean force;
 
     @Option(
+            names = "--allow-incomplete",
+            description =
+                    "Write what a live server shows even if it cannot prove that to be all. The"
+                            + " file is marked as incomplete, and the exit code is 1.")
+    private boolean allowIncomplete;
+
+    @Option(
             names = "--namespace",
             paramLabel = "ID",
             description = "Also read this namespace of a live server. May be repeated.")
@@ -94,29 +103,36 @@ final class ExportCommand implements Callable<Integer> {
         } else if (json) {
             throw wrong("--json tells of a file: name one with --out");
         }
+        Access access =
+                new Access(login.credentials(System.getenv()), Set.copyOf(namespaces), PARALLEL);
         Loaded loaded =
-                SourceReader.read(
-                        source,
-                        new Access(
-                                login.credentials(System.getenv()),
-                                Set.copyOf(namespaces),
-                                PARALLEL),
-                        TerminalProgress.ofThisProcess());
+                allowIncomplete
+                        ? SourceReader.readUnproven(
+                                source, access, TerminalProgress.ofThisProcess())
+                        : SourceReader.read(source, access, TerminalProgress.ofThisProcess());
         if (loaded instanceof Loaded.Refused refused) {
             return Refusals.print(refused.text(), spec);
         }
         Loaded.Records records = (Loaded.Records) loaded;
+        List<String> missing =
+                Stream.concat(records.doubts().stream(), records.missing().stream()).toList();
+        List<String> warnings = records.unfitFor2x();
         ExportHeader header =
-                ExportHeader.of(records.records(), source.toString(), records.version());
+                ExportHeader.of(records.records(), source.toString(), records.version())
+                        .lacking(missing);
         PrintWriter lines = spec.commandLine().getOut();
         if (file == null) {
             ExportFile.write(records.records(), header, lines);
         } else {
             ExportFile.write(records.records(), header, file);
-            lines.println(json ? json(header, file) : text(header, file));
+            lines.println(json ? json(header, file, missing, warnings) : text(header, file));
         }
         lines.flush();
-        return lines.checkError() ? ExitCodes.FAILED : ExitCodes.DONE;
+        PrintWriter err = spec.commandLine().getErr();
+        warnings.forEach(record -> err.println("exported, but 2.x cannot hold it: " + record));
+        missing.forEach(record -> err.println("incomplete: " + record));
+        err.flush();
+        return lines.checkError() || !missing.isEmpty() ? ExitCodes.FAILED : ExitCodes.DONE;
     }
 
     private void requirePlace(Path file) {
@@ -154,7 +170,8 @@ final class ExportCommand implements Callable<Integer> {
                         header.digest());
     }
 
-    private static String json(ExportHeader header, Path file) {
+    private static String json(
+            ExportHeader header, Path file, List<String> missing, List<String> warnings) {
         ObjectNode node = JsonMapper.builder().build().createObjectNode();
         node.put("file", file.toString());
         node.put("source", header.source());
@@ -164,6 +181,9 @@ final class ExportCommand implements Callable<Integer> {
         node.put("instances", header.instances());
         node.put("overrides", header.overrides());
         node.put("digest", header.digest());
+        node.put("complete", missing.isEmpty());
+        missing.forEach(node.putArray("missing")::add);
+        warnings.forEach(node.putArray("warnings")::add);
         return node.toString();
     }
 

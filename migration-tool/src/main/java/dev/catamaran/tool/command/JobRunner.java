@@ -50,7 +50,7 @@ final class JobRunner {
         err.flush();
         try (JobInterruption interruption = JobInterruption.of(claim, resume, err)) {
             interruption.watch();
-            return migration.run(claim, job, journal.steps(job.id()));
+            return migration.remembering(journal).run(claim, job, journal.steps(job.id()));
         }
     }
 

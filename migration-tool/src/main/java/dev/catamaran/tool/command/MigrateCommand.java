@@ -2,6 +2,7 @@ package dev.catamaran.tool.command;
 
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.live.Interface;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.migrate.Access;
@@ -9,6 +10,7 @@ import dev.catamaran.tool.migrate.JobArguments;
 import dev.catamaran.tool.migrate.Migration;
 import dev.catamaran.tool.migrate.MigrationReport;
 import dev.catamaran.tool.migrate.MigrationSettings;
+import dev.catamaran.tool.migrate.OnConflict;
 import dev.catamaran.tool.migrate.Source;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,8 +40,9 @@ import picocli.CommandLine.Spec;
             "",
             "Writes only what differs, reads every record back, and can be run again at any time:"
                 + " what is there already is not written again. Nothing is deleted at the target"
-                + " unless --mirror is given. The run is a job in the journal; after a crash or a"
-                + " lost connection resume it by: catamaran jobs resume ID"
+                + " unless --mirror is given, and newer writes there are not undone unless"
+                + " --overwrite is. The run is a job in the journal; after a crash or a lost"
+                + " connection resume it by: catamaran jobs resume ID"
         },
         footer = {
             "",
@@ -122,11 +125,22 @@ final class MigrateCommand implements Callable<Integer> {
     @Option(
             names = "--leave-behind",
             description =
-                    "Where a 2.x or 3.x target cannot hold some of the records (illegal names, one"
-                            + " address in two clusters, ephemeral instances among persistent"
-                            + " ones), carry the others and list these. Without it nothing is"
-                            + " written.")
+                    "Where the target cannot hold some of the records (illegal names, long"
+                        + " metadata, one address in two clusters) or the source cannot be read"
+                        + " whole, carry the others and list these. Without it nothing is written.")
     private boolean leaveBehind;
+
+    @Option(
+            names = "--overwrite",
+            description =
+                    "Write the source's records also where the target's may be newer. --mirror does"
+                            + " so too. Without it or --keep-target nothing is written then.")
+    private boolean overwrite;
+
+    @Option(
+            names = "--keep-target",
+            description = "Leave what may be newer at the target as it is, and carry the rest.")
+    private boolean keepTarget;
 
     @Option(
             names = "--rate",
@@ -171,7 +185,7 @@ final class MigrateCommand implements Callable<Integer> {
         Migration migration = new Migration(settings, TerminalProgress.ofThisProcess());
         MigrationReport report;
         if (dryRun) {
-            report = migration.dryRun();
+            report = dryRun(migration, environment);
         } else {
             try (Journal journal = journals.open(environment)) {
                 JobRunner runner =
@@ -186,6 +200,25 @@ final class MigrateCommand implements Callable<Integer> {
             }
         }
         return MigrationPrinter.print(report, json, spec.commandLine().getOut());
+    }
+
+    private MigrationReport dryRun(Migration migration, Map<String, String> environment)
+            throws IOException {
+        try (Journal journal = journals.openExisting(environment)) {
+            return migration.remembering(journal).dryRun();
+        } catch (NoJournalException e) {
+            return migration.dryRun();
+        }
+    }
+
+    private OnConflict onConflict() {
+        if (keepTarget && (overwrite || mirror)) {
+            throw wrong("--keep-target goes with neither --overwrite nor --mirror");
+        }
+        if (keepTarget) {
+            return OnConflict.KEEP_TARGET;
+        }
+        return overwrite ? OnConflict.OVERWRITE : OnConflict.REFUSE;
     }
 
     private MigrationSettings settings(Map<String, String> environment) throws IOException {
@@ -225,7 +258,8 @@ final class MigrateCommand implements Callable<Integer> {
                 rate,
                 mirror,
                 confirm ? ReconcileLimits.CONFIRMED : ReconcileLimits.DEFAULT,
-                leaveBehind);
+                leaveBehind,
+                onConflict());
     }
 
     private ParameterException wrong(String message) {

@@ -39,6 +39,7 @@ final class MigrationPrinter {
         more(text, report.differences().size());
         section(text, "not taken by the target:", report.failures());
         section(text, "not carried, as the target has no place for it:", report.lost());
+        section(text, "warnings:", report.warnings());
         MigrationReport.Counts counts = report.counts();
         if (counts.services() > 0 || counts.planned() > 0) {
             line(text, "services", counts.services() + "");
@@ -152,6 +153,7 @@ final class MigrationPrinter {
         node.set("differences", json(report.differences()));
         report.lost().forEach(node.putArray("lost")::add);
         report.failures().forEach(node.putArray("failures")::add);
+        report.warnings().forEach(node.putArray("warnings")::add);
         return node.toString();
     }
 }

@@ -33,9 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
                     + " of a live server, field by field. Both are only read.",
             "",
             "Compared is what operators configured and clients registered for ever. Left out are"
-                + " ephemeral instances, health, ids of instances, fields that only 1.x has, and"
-                + " clusters that hold only defaults; with a live 2.x or 3.x server also clusters"
-                + " without instances, which it does not show."
+                + " ephemeral instances, health that a checker probes, ids of instances, fields"
+                + " that only 1.x has, and clusters that hold only defaults; with a live 2.x or 3.x"
+                + " server also clusters without instances, which it does not show."
         },
         footer = {
             "",
@@ -90,7 +90,7 @@ final class VerifyCommand implements Callable<Integer> {
         Access to = access(toLogin.credentials(environment));
         Loaded left = read(a, from);
         Loaded right = left instanceof Loaded.Refused ? left : read(b, to.alsoReading(in(left)));
-        if (!in(left).containsAll(in(right))) {
+        if (a instanceof Source.Live && !in(left).containsAll(in(right))) {
             // a server need not list the namespaces in which it holds records
             left = read(a, from.alsoReading(in(right)));
         }
@@ -152,6 +152,12 @@ final class VerifyCommand implements Callable<Integer> {
         if (verification.emptyClustersUnseen()) {
             text.append("clusters without instances are not compared: a server hides them\n");
         }
+        verification
+                .missing()
+                .forEach(record -> text.append("missing in ").append(record).append('\n'));
+        if (!verification.missing().isEmpty() && verification.differences().isEmpty()) {
+            return text.append("incomplete: what could be read does not differ").toString();
+        }
         return text.append(verification.areEqual() ? "equal" : "different").toString();
     }
 
@@ -167,6 +173,7 @@ final class VerifyCommand implements Callable<Integer> {
         node.set("b", json(verification.right()));
         node.put("emptyClustersCompared", !verification.emptyClustersUnseen());
         node.set("differences", MigrationPrinter.json(verification.differences()));
+        verification.missing().forEach(node.putArray("missing")::add);
         return node.toString();
     }
 

@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
@@ -19,54 +18,74 @@ final class AdminReader implements RegistryReader {
     private static final int PAGE = 500;
 
     private final LiveServer server;
+    private final PersistentClients clients;
     private final Set<String> alsoNamespaces;
+    private final int parallel;
+    private final Gaps gaps;
 
-    AdminReader(LiveServer server, Set<String> alsoNamespaces) {
+    AdminReader(
+            LiveServer server,
+            ServerKind kind,
+            Set<String> alsoNamespaces,
+            int parallel,
+            Gaps gaps) {
         this.server = server;
+        this.clients = new PersistentClients(server, kind);
         this.alsoNamespaces = Set.copyOf(alsoNamespaces);
+        this.parallel = parallel;
+        this.gaps = gaps;
     }
 
     @Override
     public Collection<ServiceKey> services() throws IOException {
-        SortedSet<String> namespaces = new TreeSet<>(alsoNamespaces);
+        Set<ServiceKey> keys = registered();
+        Set<String> namespaces = new TreeSet<>(alsoNamespaces);
         namespaces.add(ServiceKey.DEFAULT_NAMESPACE);
-        new Namespaces(server, true).listed().ifPresent(all -> namespaces.addAll(all));
-        SortedSet<ServiceKey> keys = new TreeSet<>();
+        keys.forEach(key -> namespaces.add(key.namespace()));
+        new Namespaces(server, true).listed().ifPresent(namespaces::addAll);
         for (String namespace : namespaces) {
-            addServices(namespace, keys);
+            for (JsonNode view : services(namespace)) {
+                keys.add(EntryForm.key(namespace, view));
+            }
         }
         return keys;
     }
 
-    private void addServices(String namespace, SortedSet<ServiceKey> keys) throws IOException {
-        int listed = 0;
-        int count = 0;
-        for (int page = 1; page == 1 || listed < count; page++) {
-            JsonNode data =
-                    server.call(
+    /** 3.x tells namespaces that nobody created only through the clients registered in them. */
+    private Set<ServiceKey> registered() throws IOException {
+        Set<ServiceKey> keys = new TreeSet<>();
+        Optional<List<String>> addresses = clients.addresses();
+        if (addresses.isEmpty()) {
+            gaps.doubt(
+                    server.address()
+                            + " does not list its clients, so namespaces that the console does not"
+                            + " show cannot be found. Name an admin as the user, and the server"
+                            + " itself rather than a gateway");
+        } else {
+            Parallel.map(addresses.get(), parallel, clients::services).forEach(keys::addAll);
+        }
+        return keys;
+    }
+
+    private Collection<JsonNode> services(String namespace) throws IOException {
+        return Pages.all(
+                "the services of namespace " + namespace,
+                number -> {
+                    ServerReply reply =
+                            server.call(
                                     ServerCall.of("GET", "/v3/admin/ns/service/list")
                                             .with("namespaceId", namespace)
                                             .with("groupNameParam", "")
                                             .with("serviceNameParam", "")
                                             .with("ignoreEmptyService", "false")
                                             .with("withInstances", "false")
-                                            .with("pageNo", Integer.toString(page))
-                                            .with("pageSize", Integer.toString(PAGE)))
-                            .data();
-            count = data.path("totalCount").asInt();
-            JsonNode items = data.path("pageItems");
-            for (JsonNode view : items) {
-                keys.add(
-                        ServiceKey.of(
-                                namespace,
-                                view.path("groupName").asString(""),
-                                view.path("name").asString("")));
-            }
-            listed += items.size();
-            if (items.isEmpty()) {
-                return;
-            }
-        }
+                                            .with("pageNo", Integer.toString(number))
+                                            .with("pageSize", Integer.toString(PAGE)));
+                    return reply.isIllegalParameter()
+                            ? Pages.Page.NONE
+                            : Pages.Page.of(reply, reply.data(), "pageItems", "totalCount");
+                },
+                view -> EntryForm.key(namespace, view));
     }
 
     @Override
@@ -89,12 +108,12 @@ final class AdminReader implements RegistryReader {
                 list.data().forEach(instances::add);
             }
         }
-        return EntryForm.persistent(service, EntryForm.instances(key, instances));
+        return Optional.of(EntryForm.withInstances(service, instances, gaps));
     }
 
     /** 20004 and 21008 are the codes for what is not there (spec: jraft-groups 8.1). */
     private static boolean isMissing(ServerReply reply) {
         int code = reply.anyJson().path("code").asInt(0);
-        return code == 20004 || code == 21008 || reply.text().contains("not found");
+        return code == 20004 || code == 21008 || (code != 0 && reply.text().contains("not found"));
     }
 }

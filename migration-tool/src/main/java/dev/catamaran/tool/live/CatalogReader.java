@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
@@ -17,88 +18,120 @@ import tools.jackson.databind.JsonNode;
  */
 final class CatalogReader implements RegistryReader {
 
-    private static final int PAGE = 500;
-
-    /** Lists that change while they are read are read again, but not for ever. */
-    private static final int MAX_READINGS = 5;
+    /** So large that most lists come in one answer, which no change can tear. */
+    private static final String PAGE = "10000";
 
     private final LiveServer server;
+    private final ServerKind kind;
     private final Set<String> alsoNamespaces;
+    private final Gaps gaps;
 
     /**
      * @param alsoNamespaces namespaces to read even if the server lists no service in them
      */
-    CatalogReader(LiveServer server, Set<String> alsoNamespaces) {
+    CatalogReader(LiveServer server, ServerKind kind, Set<String> alsoNamespaces, Gaps gaps) {
         this.server = server;
+        this.kind = kind;
         this.alsoNamespaces = Set.copyOf(alsoNamespaces);
+        this.gaps = gaps;
     }
 
     @Override
     public Collection<ServiceKey> services() throws IOException {
-        SortedSet<ServiceKey> keys = new TreeSet<>();
-        for (String namespace : namespaces()) {
-            keys.addAll(services(namespace));
+        Optional<Map<String, JsonNode>> names = names();
+        Set<String> namespaces = new TreeSet<>(alsoNamespaces);
+        namespaces.add(ServiceKey.DEFAULT_NAMESPACE);
+        Set<ServiceKey> keys = new TreeSet<>();
+        Namespaces console = new Namespaces(server, false);
+        if (names.isPresent()) {
+            namespaces.addAll(names.get().keySet());
+            console.listedIfAvailable().ifPresent(namespaces::addAll);
+            names.get().forEach((namespace, its) -> addGrouped(namespace, its, keys));
+        } else {
+            console.listed().ifPresent(namespaces::addAll);
+        }
+        for (String namespace : namespaces) {
+            for (JsonNode view : services(namespace)) {
+                keys.add(EntryForm.key(namespace, view));
+            }
+        }
+        if (names.isEmpty()) {
+            compareWithMetrics(keys.size());
         }
         return keys;
     }
 
-    /** Those that have services, those that the console knows, and those that were asked for. */
-    private SortedSet<String> namespaces() throws IOException {
-        SortedSet<String> namespaces = new TreeSet<>(alsoNamespaces);
-        namespaces.add(ServiceKey.DEFAULT_NAMESPACE);
-        ServerReply names = server.call(ServerCall.of("GET", "/v1/ns/service/names"));
-        if (names.isOk()) {
-            names.json().path("services").properties().forEach(ns -> namespaces.add(ns.getKey()));
+    /** Without the list of names only the server's own count shows that a namespace is missing. */
+    private void compareWithMetrics(int found) throws IOException {
+        ServerCall metrics =
+                ServerCall.of("GET", "/v1/ns/operator/metrics").with("onlyStatus", "false");
+        int count = server.probe(metrics).anyJson().path("serviceCount").asInt(0);
+        if (count > found) {
+            gaps.doubt(
+                    "%s counts %d services, and the namespaces that it shows hold %d. Name the other namespaces by --namespace"
+                            .formatted(server.address(), count, found));
         }
-        new Namespaces(server, false).listed().ifPresent(all -> namespaces.addAll(all));
-        return namespaces;
     }
 
-    private SortedSet<ServiceKey> services(String namespace) throws IOException {
-        SortedSet<ServiceKey> found = new TreeSet<>();
-        for (int reading = 0; reading < MAX_READINGS; reading++) {
-            int listed = 0;
-            int count = 0;
-            for (int page = 1; page == 1 || listed < count; page++) {
-                JsonNode json = page(namespace, page);
-                count = json.path("count").asInt();
-                JsonNode list = json.path("serviceList");
-                for (JsonNode view : list) {
-                    found.add(
-                            ServiceKey.of(
-                                    namespace,
-                                    view.path("groupName").asString(""),
-                                    view.path("name").asString("")));
-                }
-                listed += list.size();
-                if (list.isEmpty()) {
-                    break;
-                }
-            }
-            if (found.size() >= count) {
-                return found;
-            }
+    /** The names of all services by namespace: the only list that has every namespace. */
+    private Optional<Map<String, JsonNode>> names() throws IOException {
+        ServerReply reply = server.call(ServerCall.of("GET", "/v1/ns/service/names"));
+        if (reply.isNoRoute()) {
+            return Optional.empty();
         }
-        throw new IOException(
-                server.address()
-                        + " counts more services in namespace "
-                        + namespace
-                        + " than its pages hold, "
-                        + MAX_READINGS
-                        + " times over. Try again when fewer services come and go");
+        if (reply.isForbidden()) {
+            gaps.doubt(
+                    "%s answered %d, so namespaces that the console does not show cannot be found. Name an admin as the user, and the server itself rather than a gateway"
+                            .formatted(reply.call(), reply.status()));
+            return Optional.empty();
+        }
+        JsonNode json = reply.json();
+        // the field was renamed in 2.2.1
+        JsonNode field =
+                json.has("services") ? json.path("services") : json.path("META-INF/services");
+        Map<String, JsonNode> names = new TreeMap<>();
+        field.properties()
+                .forEach(namespace -> names.put(namespace.getKey(), namespace.getValue()));
+        // 1.x counts namespaces, 2.x counts services
+        int count = json.path("count").asInt(-1);
+        int services = names.values().stream().mapToInt(JsonNode::size).sum();
+        if (!field.isObject() || (count != names.size() && count != services)) {
+            gaps.doubt(
+                    "%s counts %d and names %d services, so namespaces may be missing. Stop the server and name its home"
+                            .formatted(reply.call(), count, services));
+        }
+        return Optional.of(names);
     }
 
-    private JsonNode page(String namespace, int page) throws IOException {
-        return server.call(
-                        ServerCall.of("GET", "/v1/ns/catalog/services")
-                                .with("namespaceId", namespace)
-                                .with("withInstances", "false")
-                                .with("hasIpCount", "false")
-                                .with("serviceNameParam", "")
-                                .with("groupNameParam", "")
-                                .with("pageNo", Integer.toString(page))
-                                .with("pageSize", Integer.toString(PAGE)))
-                .json();
+    /** 2.x gives whole names here, also in namespaces that its catalog refuses; 1.x no groups. */
+    private void addGrouped(String namespace, JsonNode names, Set<ServiceKey> keys) {
+        for (JsonNode name : names) {
+            if (kind.generation() == Generation.V2X
+                    && name.asString("").contains(ServiceKey.GROUP_SEPARATOR)) {
+                keys.add(ServiceKey.of(namespace, "", name.asString("")));
+            }
+        }
+    }
+
+    private Collection<JsonNode> services(String namespace) throws IOException {
+        return Pages.all(
+                "the services of namespace " + namespace,
+                number -> {
+                    ServerReply reply =
+                            server.call(
+                                    ServerCall.of("GET", "/v1/ns/catalog/services")
+                                            .with("namespaceId", namespace)
+                                            .with("withInstances", "false")
+                                            .with("hasIpCount", "false")
+                                            .with("serviceNameParam", "")
+                                            .with("groupNameParam", "")
+                                            .with("pageNo", Integer.toString(number))
+                                            .with("pageSize", PAGE));
+                    return reply.isIllegalParameter()
+                            ? Pages.Page.NONE
+                            : Pages.Page.of(reply, reply.json(), "serviceList", "count");
+                },
+                view -> EntryForm.key(namespace, view));
     }
 
     @Override
@@ -108,44 +141,44 @@ final class CatalogReader implements RegistryReader {
         if (isMissing(reply)) {
             return Optional.empty();
         }
-        JsonNode detail = reply.json();
-        ServiceEntry service = EntryForm.ofCatalog(key, detail);
+        ServiceEntry service = EntryForm.ofCatalog(key, reply.json());
         List<JsonNode> instances = new ArrayList<>();
         for (String cluster : service.clusters().keySet()) {
-            addInstances(key, cluster, instances);
+            instances.addAll(instances(key, cluster));
         }
-        return EntryForm.persistent(service, EntryForm.instances(key, instances));
+        if (instances.isEmpty() && kind.isAtLeast(2, 2)) {
+            // only v2 tells the kind of a service without instances
+            ServerReply v2 = server.call(ServerCall.of("GET", "/v2/ns/service").apart(key));
+            return Optional.of(EntryForm.withKind(service, v2.anyJson().path("data")));
+        }
+        return Optional.of(EntryForm.withInstances(service, instances, gaps));
     }
 
-    private void addInstances(ServiceKey key, String cluster, List<JsonNode> instances)
-            throws IOException {
-        int listed = 0;
-        int count = 0;
-        for (int page = 1; page == 1 || listed < count; page++) {
-            ServerReply reply =
-                    server.call(
-                            ServerCall.of("GET", "/v1/ns/catalog/instances")
-                                    .grouped(key)
-                                    .with("clusterName", cluster)
-                                    .with("pageNo", Integer.toString(page))
-                                    .with("pageSize", Integer.toString(PAGE)));
-            if (isMissing(reply)) {
-                return;
-            }
-            JsonNode json = reply.json();
-            count = json.path("count").asInt();
-            JsonNode list = json.path("list");
-            list.forEach(instances::add);
-            listed += list.size();
-            if (list.isEmpty()) {
-                return;
-            }
-        }
+    private Collection<JsonNode> instances(ServiceKey key, String cluster) throws IOException {
+        return Pages.all(
+                "the instances of " + key,
+                number -> {
+                    ServerReply reply =
+                            server.call(
+                                    ServerCall.of("GET", "/v1/ns/catalog/instances")
+                                            .grouped(key)
+                                            .with("clusterName", cluster)
+                                            .with("pageNo", Integer.toString(number))
+                                            .with("pageSize", PAGE));
+                    return isMissing(reply)
+                            ? Pages.Page.NONE
+                            : Pages.Page.of(reply, reply.json(), "list", "count");
+                },
+                instance ->
+                        List.of(
+                                instance.path("ip"),
+                                instance.path("port"),
+                                instance.path("ephemeral")));
     }
 
     /** An unknown service or cluster: 404, or 500 in the packaged 1.4 (legacy-raft 1.5). */
     private static boolean isMissing(ServerReply reply) {
         return (reply.status() == 404 || reply.status() == 500 || reply.status() == 400)
-                && reply.text().contains("not found");
+                && reply.text().contains("is not found");
     }
 }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.live;
 
 import dev.catamaran.registry.decode.DecodeException;
+import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
@@ -16,22 +17,25 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a 1.x server by its raft: whole records, as its files should hold them, with the fields
- * that the catalog leaves out (spec: legacy-raft 1.1). What was not written through the raft is not
- * persistent and not read.
+ * that the catalog leaves out (spec: legacy-raft 1.1). The catalog adds what only the server's
+ * memory holds.
  */
 final class DatumReader implements RegistryReader {
 
     private final LiveServer server;
     private final RegistryReader catalog;
+    private final Set<ServiceKey> unstored = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param catalog says which services there are
+     * @param catalog says which services there are, and what the raft does not hold
      */
     DatumReader(LiveServer server, RegistryReader catalog) {
         this.server = server;
@@ -65,7 +69,8 @@ final class DatumReader implements RegistryReader {
             Optional<LegacyDatum> service = datum(data.path(0));
             Optional<LegacyDatum> instances = datum(data.path(1));
             if (service.isEmpty() && instances.isEmpty()) {
-                return Optional.empty();
+                unstored.add(key);
+                return catalog.read(key);
             }
             ServiceEntry entry =
                     service.isPresent()
@@ -75,10 +80,23 @@ final class DatumReader implements RegistryReader {
                     instances.isPresent()
                             ? InstancesJson.decode(key, instances.get().value()).orThrow()
                             : new TreeMap<>();
-            return EntryForm.persistent(entry, list);
+            ServiceEntry stored = new ServiceEntry(entry.service(), entry.clusters(), list);
+            boolean unprobed =
+                    entry.clusters().values().stream()
+                            .anyMatch(cluster -> cluster.checker() instanceof HealthChecker.None);
+            return Optional.of(
+                    list.isEmpty() || unprobed
+                            ? EntryForm.asShown(stored, catalog.read(key))
+                            : stored);
         } catch (DecodeException e) {
-            throw new IOException("the record of " + key + " is not understood: " + e.refusal(), e);
+            // the catalog gives the instances one by one, so a bad one does not hide the others
+            return catalog.read(key);
         }
+    }
+
+    @Override
+    public boolean isUnstored(ServiceKey key) {
+        return unstored.contains(key);
     }
 
     private static Optional<LegacyDatum> datum(JsonNode node) {

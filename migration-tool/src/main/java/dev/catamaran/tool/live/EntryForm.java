@@ -6,7 +6,6 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.v1.InstancesJson;
 import dev.catamaran.registry.v1.ServiceJson;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -55,7 +53,7 @@ public final class EntryForm {
                             cluster.set("defaultCheckPort", from.path("healthyCheckPort"));
                             cluster.set("useIPPort4Check", from.path("useInstancePortForCheck"));
                         });
-        return decode(key, service);
+        return withKind(decode(key, service), data);
     }
 
     private static ObjectNode copy(JsonNode node) {
@@ -73,53 +71,92 @@ public final class EntryForm {
         }
     }
 
-    static SortedMap<InstanceKey, InstanceRecord> instances(
-            ServiceKey key, Collection<JsonNode> answers) throws IOException {
-        ArrayNode list = JSON.createArrayNode();
-        answers.forEach(list::add);
-        try {
-            return InstancesJson.decode(key, list.toString()).orThrow();
-        } catch (DecodeException e) {
-            throw new IOException(
-                    "the answer about instances of " + key + " is not understood: " + e.refusal(),
-                    e);
+    /** The service that an entry of a list of services names. */
+    static ServiceKey key(String namespace, JsonNode view) {
+        return ServiceKey.of(
+                namespace, view.path("groupName").asString(""), view.path("name").asString(""));
+    }
+
+    /** The service with the kind that the data of a v2 or v3 answer gives it. */
+    static ServiceEntry withKind(ServiceEntry entry, JsonNode data) {
+        return entry.withService(
+                entry.service().withEphemeral(data.path("ephemeral").asBoolean(false)));
+    }
+
+    /** The service with these instances. Persistent ones that cannot be decoded become gaps. */
+    static ServiceEntry withInstances(
+            ServiceEntry service, Collection<JsonNode> answers, Gaps gaps) {
+        SortedMap<InstanceKey, InstanceRecord> instances = new TreeMap<>();
+        for (JsonNode answer : answers) {
+            try {
+                for (InstanceRecord instance :
+                        InstancesJson.decode(service.key(), "[" + answer + "]")
+                                .orThrow()
+                                .values()) {
+                    // 1.x lists an address twice if it is registered in both kinds
+                    instances.merge(instance.key(), instance, (a, b) -> a.ephemeral() ? b : a);
+                }
+            } catch (DecodeException e) {
+                if (!answer.path("ephemeral").asBoolean(false)) {
+                    gaps.missing(
+                            "%s/%.300s:%s"
+                                    .formatted(
+                                            service.key().text(),
+                                            answer.path("ip").asString(""),
+                                            answer.path("port")),
+                            e.refusal()
+                                    + " (deregister it, and register it again with valid values)");
+                }
+            }
         }
+        return new ServiceEntry(service.service(), service.clusters(), instances);
     }
 
     /**
-     * The service with those of its instances that are persistent. Empty if it has only ephemeral
-     * ones and nothing that anybody configured: its clients will bring it along themselves.
+     * A stored service with what only the server's memory knows: whether its instances are
+     * ephemeral, and health that was set by hand.
+     *
+     * @param shown the same service from the catalog
      */
-    static Optional<ServiceEntry> persistent(
-            ServiceEntry service, SortedMap<InstanceKey, InstanceRecord> instances) {
-        SortedMap<InstanceKey, InstanceRecord> kept = new TreeMap<>();
-        instances.forEach(
-                (key, instance) -> {
-                    if (!instance.ephemeral()) {
-                        kept.put(key, instance);
-                    }
-                });
-        boolean onlyEphemeral = kept.isEmpty() && !instances.isEmpty();
-        ServiceEntry entry =
-                new ServiceEntry(
-                        onlyEphemeral ? ofEphemeral(service) : service.service(),
-                        service.clusters(),
-                        kept);
-        return onlyEphemeral && isUntouched(entry) ? Optional.empty() : Optional.of(entry);
+    static ServiceEntry asShown(ServiceEntry stored, Optional<ServiceEntry> shown) {
+        if (shown.isEmpty()) {
+            return stored;
+        }
+        SortedMap<InstanceKey, InstanceRecord> instances = new TreeMap<>(stored.instances());
+        instances.replaceAll(
+                (key, instance) ->
+                        instance.withHealthy(
+                                shown.get().instances().getOrDefault(key, instance).healthy()));
+        boolean ephemeral = stored.service().ephemeral() || hasOnlyEphemeral(shown.get());
+        return new ServiceEntry(
+                stored.service().withEphemeral(ephemeral), stored.clusters(), instances);
     }
 
-    private static ServiceRecord ofEphemeral(ServiceEntry service) {
-        ServiceRecord record = service.service();
-        return new ServiceRecord(
-                record.key(),
-                record.protectThreshold(),
-                record.metadata(),
-                record.selector(),
-                true,
-                record.extras());
+    /** The service without its ephemeral instances; its record keeps their kind. */
+    static ServiceEntry persistent(ServiceEntry entry) {
+        SortedMap<InstanceKey, InstanceRecord> kept = new TreeMap<>(entry.instances());
+        if (!kept.values().removeIf(InstanceRecord::ephemeral)) {
+            return entry;
+        }
+        return new ServiceEntry(
+                entry.service().withEphemeral(kept.isEmpty()), entry.clusters(), kept);
     }
 
-    private static boolean isUntouched(ServiceEntry entry) {
+    /**
+     * Whether the service has only ephemeral instances and nothing that anybody configured: its
+     * clients will bring it along themselves.
+     */
+    static boolean isImplied(ServiceEntry entry) {
+        return hasOnlyEphemeral(entry) && isUntouched(entry);
+    }
+
+    private static boolean hasOnlyEphemeral(ServiceEntry entry) {
+        return !entry.instances().isEmpty()
+                && entry.instances().values().stream().allMatch(InstanceRecord::ephemeral);
+    }
+
+    /** Whether the service and its clusters have only default settings. */
+    public static boolean isUntouched(ServiceEntry entry) {
         return entry.service().protectThreshold() == 0f
                 && entry.service().metadata().isEmpty()
                 && entry.service().selector() instanceof Selector.None

@@ -3,21 +3,13 @@ package dev.catamaran.tool.live;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** A live server's records: read whole, and written one by one. */
 public final class LiveRegistry implements AutoCloseable {
@@ -63,64 +55,93 @@ public final class LiveRegistry implements AutoCloseable {
      * @throws IOException if any of it cannot be read: half a table is none
      */
     public RegistryTable read(Progress progress) throws IOException {
-        RegistryReader reader = reader();
-        Collection<ServiceKey> keys = reader.services();
-        progress.begins("reading " + server.address(), keys.size());
-        ExecutorService threads = Executors.newFixedThreadPool(parallel);
-        try {
-            List<Future<Optional<ServiceEntry>>> answers = new ArrayList<>();
-            for (ServiceKey key : keys) {
-                Callable<Optional<ServiceEntry>> reading =
-                        () -> {
-                            Optional<ServiceEntry> entry = reader.read(key);
-                            progress.advanced(1);
-                            return entry;
-                        };
-                answers.add(threads.submit(reading));
-            }
-            List<ServiceEntry> entries = new ArrayList<>();
-            for (Future<Optional<ServiceEntry>> answer : answers) {
-                result(answer).ifPresent(entries::add);
-            }
-            return RegistryTable.of(entries);
-        } finally {
-            threads.shutdownNow();
-            progress.ended();
+        LiveReading reading = survey(progress).result(false);
+        if (!reading.missing().isEmpty()) {
+            throw new IOException("a record cannot be read: " + reading.missing().get(0));
         }
+        return reading.table();
+    }
+
+    /** Everything persistent that the server shows, and every reason why that may not be all. */
+    public LiveReading readAsSource(Progress progress) throws IOException {
+        Gaps gaps = new Gaps();
+        new Readiness(server, kind).await().ifPresent(doubt -> gaps.doubt(doubt.text()));
+        Survey survey = survey(gaps, progress);
+        if (kind.isAtLeast(2, 2)) {
+            survey.compareWith(new PersistentClients(server, kind));
+        }
+        return survey.result(false);
+    }
+
+    /**
+     * What the server holds, with the services that exist only for their ephemeral instances: from
+     * 2.0 on these refuse persistent ones.
+     */
+    public LiveReading readAsTarget(Progress progress) throws IOException {
+        return survey(progress).result(true);
+    }
+
+    /**
+     * Waits as long as an election takes for the server to have loaded its records.
+     *
+     * @throws RefusedException if it is known not to have
+     */
+    public void requireReady() throws IOException {
+        Optional<Readiness.Doubt> doubt = new Readiness(server, kind).await();
+        if (doubt.isPresent() && doubt.get().certain()) {
+            throw new RefusedException(doubt.get().text());
+        }
+    }
+
+    /** What the server demands of names and metadata. */
+    public ParameterLimits limits() throws IOException {
+        return ParameterLimits.of(server, kind);
+    }
+
+    /**
+     * The addresses of the cluster's servers as {@code ip:port}; none if the server does not say.
+     */
+    public Set<String> members() throws IOException {
+        String path =
+                kind.generation() == Generation.V3X
+                        ? "/v3/admin/core/cluster/node/list"
+                        : "/v1/core/cluster/nodes";
+        Set<String> members = new TreeSet<>();
+        server.probe(ServerCall.of("GET", path))
+                .anyJson()
+                .path("data")
+                .forEach(member -> members.add(member.path("address").asString("")));
+        return members;
     }
 
     /** The keys of all services, also of those that have only ephemeral instances. */
     public Collection<ServiceKey> serviceKeys() throws IOException {
-        return kind.generation() == Generation.V3X
-                ? new AdminReader(server, alsoNamespaces).services()
-                : new CatalogReader(server, alsoNamespaces).services();
+        return listing(new Gaps()).services();
     }
 
-    private RegistryReader reader() throws IOException {
+    private Survey survey(Progress progress) throws IOException {
+        return survey(new Gaps(), progress);
+    }
+
+    private Survey survey(Gaps gaps, Progress progress) throws IOException {
+        Survey survey = new Survey(reader(gaps), gaps, parallel);
+        survey.readAll("reading " + server.address(), progress);
+        return survey;
+    }
+
+    private RegistryReader reader(Gaps gaps) throws IOException {
+        RegistryReader listing = listing(gaps);
         return switch (kind.generation()) {
-            case V1X -> {
-                CatalogReader catalog = new CatalogReader(server, alsoNamespaces);
-                yield DatumReader.isServedBy(server) ? new DatumReader(server, catalog) : catalog;
-            }
-            case V2X -> new CatalogReader(server, alsoNamespaces);
-            case V3X -> new AdminReader(server, alsoNamespaces);
-            case CATAMARAN -> new MemberReader(server);
+            case V1X -> DatumReader.isServedBy(server) ? new DatumReader(server, listing) : listing;
+            case V2X, V3X -> listing;
+            case CATAMARAN -> new MemberReader(server, listing, gaps);
         };
     }
 
-    static <T> T result(Future<T> future) throws IOException {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause();
-            if (cause instanceof IOException failed) {
-                throw failed;
-            }
-            throw new IllegalStateException("a thread of the reader broke", cause);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new java.io.InterruptedIOException("interrupted");
-        }
+    private RegistryReader listing(Gaps gaps) {
+        return kind.generation() == Generation.V3X
+                ? new AdminReader(server, kind, alsoNamespaces, parallel, gaps)
+                : new CatalogReader(server, kind, alsoNamespaces, gaps);
     }
 
     /**

@@ -71,6 +71,7 @@ public final class LiveServer implements AutoCloseable {
 
     private final CloseableHttpClient http;
     private final Login login;
+    private final Duration patienceLimit;
     private final RetryPolicy<ServerReply> patience;
     private final RetryPolicy<ServerReply> briefly;
 
@@ -107,6 +108,7 @@ public final class LiveServer implements AutoCloseable {
             Duration answerLimit) {
         this.address = requireNonNull(address, "address is null");
         this.http = client(answerLimit);
+        this.patienceLimit = patience;
         this.login = new Login(credentials, this::send);
         this.patience =
                 RetryPolicy.<ServerReply>builder()
@@ -195,6 +197,10 @@ public final class LiveServer implements AutoCloseable {
     public String token() throws IOException {
         locate();
         return login.token();
+    }
+
+    Duration patience() {
+        return patienceLimit;
     }
 
     boolean wasReached() {

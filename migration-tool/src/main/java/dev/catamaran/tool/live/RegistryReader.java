@@ -13,8 +13,15 @@ interface RegistryReader {
     Collection<ServiceKey> services() throws IOException;
 
     /**
-     * One service with its clusters and persistent instances as clients are shown them; empty if it
-     * is gone, or if nothing of it is persistent.
+     * One service with its clusters and instances as clients are shown them. Ephemeral instances
+     * may be among them; if they are left out, the service's record tells its kind.
+     *
+     * @return empty if the server does not find it
      */
     Optional<ServiceEntry> read(ServiceKey key) throws IOException;
+
+    /** Whether reading this service has shown that the server keeps it in memory only. */
+    default boolean isUnstored(ServiceKey key) {
+        return false;
+    }
 }

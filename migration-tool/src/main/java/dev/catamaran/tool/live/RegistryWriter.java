@@ -60,6 +60,13 @@ public final class RegistryWriter {
     }
 
     private ServerReply create(ServiceRecord record) throws IOException {
+        if (record.ephemeral() && by == Interface.V1 && kind.generation() != Generation.V1X) {
+            // v1 creates persistent services only; a member without v2 takes both kinds in them
+            ServerReply reply = server.call(service(Interface.V2, "POST", record));
+            if (!reply.isNoRoute() || kind.generation() != Generation.CATAMARAN) {
+                return reply;
+            }
+        }
         if (!ignoresPostForms()) {
             return server.call(service("POST", record));
         }
@@ -86,14 +93,18 @@ public final class RegistryWriter {
     }
 
     private ServerCall service(String method, ServiceRecord record) {
+        return service(by, method, record);
+    }
+
+    private static ServerCall service(Interface api, String method, ServiceRecord record) {
         ServerCall call =
-                named(ServerCall.of(method, by.service()), record.key())
+                ServerCall.of(method, api.service())
                         .with("protectThreshold", Float.toString(record.protectThreshold()))
                         .with("metadata", json(record.metadata()))
                         .with("selector", FieldJson.selector(record.selector()).toString());
-        return by.namesGrouped()
-                ? call
-                : call.with("ephemeral", Boolean.toString(record.ephemeral()));
+        return api.namesGrouped()
+                ? call.grouped(record.key())
+                : call.apart(record.key()).with("ephemeral", Boolean.toString(record.ephemeral()));
     }
 
     /** Removes a service, which must have no instances. */
@@ -134,11 +145,32 @@ public final class RegistryWriter {
         ServerReply reply =
                 server.call(
                         fields(
-                                ServerCall.of(registration(), by.instance()),
-                                record.key(),
-                                record.weight(),
-                                record.enabled(),
-                                record.metadata()));
+                                        ServerCall.of(registration(), by.instance()),
+                                        record.key(),
+                                        record.weight(),
+                                        record.enabled(),
+                                        record.metadata())
+                                .with("healthy", Boolean.toString(record.healthy())));
+        demandDone(reply, record.key().toString());
+    }
+
+    /**
+     * Sets the health of an instance that nobody probes. 1.x needs this call: it keeps the health
+     * that it knows when an instance is registered again.
+     */
+    public void putHealth(InstanceRecord record) throws IOException {
+        ServerReply reply =
+                patiently(
+                        () ->
+                                server.call(
+                                        ServerCall.of("PUT", "/v1/ns/health/instance")
+                                                .grouped(record.service())
+                                                .instance(record.key())
+                                                .with(
+                                                        "healthy",
+                                                        Boolean.toString(record.healthy()))),
+                        // a new checker takes effect a moment after it was acknowledged
+                        answer -> answer.text().contains("health check is still working"));
         demandDone(reply, record.key().toString());
     }
 
@@ -181,7 +213,6 @@ public final class RegistryWriter {
                 .instance(key)
                 .with("weight", Double.toString(weight))
                 .with("enabled", Boolean.toString(enabled))
-                .with("healthy", "true")
                 .with("metadata", json(metadata));
     }
 

@@ -33,6 +33,11 @@ public record ServerKind(Generation generation, String version) {
         return generation == Generation.V2X || generation == Generation.V3X;
     }
 
+    /** Whether a service that is created there can take ephemeral instances afterwards. */
+    public boolean createsEphemeralServices() {
+        return generation != Generation.V2X || isAtLeast(2, 2);
+    }
+
     /** Whether it says that it is this Nacos release or a later one. */
     public boolean isAtLeast(int major, int minor) {
         Matcher release = RELEASE.matcher(version);

@@ -39,6 +39,11 @@ public record ServerReply(ServerCall call, int status, String text, Map<String, 
         return status == 404 || status == 410 || status == 501;
     }
 
+    /** Whether the parameter checks of Nacos 2.3 and later refused the request. */
+    boolean isIllegalParameter() {
+        return status == 400 && text.contains("' is illegal");
+    }
+
     /** Whether the server wants a login, or a user with more rights. */
     public boolean isForbidden() {
         return status == 401 || status == 403;

@@ -2,20 +2,23 @@ package dev.catamaran.tool.live;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ClusterRecord;
+import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * What two sources can be compared by: what an operator configured and clients registered, without
- * what a server works out for itself. Left out are ephemeral instances, health (each server probes
- * for itself), ids of instances (each server gives its own), clusters that hold only defaults
+ * what a server works out for itself. Left out are ephemeral instances, health where a checker
+ * probes it, ids of instances (each server gives its own), clusters that hold only defaults
  * (whether they are written down differs by version), and 1.x fields that 2.x has no place for.
  */
 public final class VisibleRecords {
@@ -40,24 +43,32 @@ public final class VisibleRecords {
     /** The comparable part of one service; empty if only ephemeral instances imply it. */
     static Optional<ServiceEntry> of(ServiceEntry entry, boolean onlyFilledClusters) {
         SortedMap<InstanceKey, InstanceRecord> instances = new TreeMap<>();
+        Set<String> filled = new HashSet<>();
         for (InstanceRecord instance : entry.instances().values()) {
             if (!instance.ephemeral()) {
                 instances.put(
                         instance.key(),
                         InstanceRecord.persistent(
-                                instance.key(),
-                                instance.weight(),
-                                instance.enabled(),
-                                instance.metadata()));
+                                        instance.key(),
+                                        instance.weight(),
+                                        instance.enabled(),
+                                        instance.metadata())
+                                .withHealthy(
+                                        instance.healthy()
+                                                || !hasManualHealth(entry, instance.key())));
+                filled.add(instance.key().cluster());
             }
         }
-        ServiceRecord service = entry.service().withExtras(LegacyExtras.NONE);
+        // 2.x notes "ephemeral" with any change of settings, whatever instances the service has
+        boolean ephemeral =
+                instances.isEmpty()
+                        && (entry.service().ephemeral() || !entry.instances().isEmpty());
+        ServiceRecord service =
+                entry.service().withExtras(LegacyExtras.NONE).withEphemeral(ephemeral);
         SortedMap<String, ClusterRecord> clusters = new TreeMap<>();
         for (ClusterRecord cluster : entry.clusters().values()) {
-            boolean filled =
-                    instances.keySet().stream()
-                            .anyMatch(key -> key.cluster().equals(cluster.key().name()));
-            if (!isDefault(cluster) && (filled || !onlyFilledClusters)) {
+            if (!isDefault(cluster)
+                    && (filled.contains(cluster.key().name()) || !onlyFilledClusters)) {
                 clusters.put(cluster.key().name(), cluster.withExtras(LegacyExtras.NONE));
             }
         }
@@ -65,10 +76,17 @@ public final class VisibleRecords {
                 instances.isEmpty()
                         && clusters.isEmpty()
                         && !entry.instances().isEmpty()
-                        && service.equals(ServiceRecord.ofDefaults(service.key()));
+                        && service.withEphemeral(false)
+                                .equals(ServiceRecord.ofDefaults(service.key()));
         return implied
                 ? Optional.empty()
                 : Optional.of(new ServiceEntry(service, clusters, instances));
+    }
+
+    /** Whether nobody probes the instance, so that its health is what an operator has set. */
+    public static boolean hasManualHealth(ServiceEntry entry, InstanceKey instance) {
+        ClusterRecord cluster = entry.clusters().get(instance.cluster());
+        return cluster != null && cluster.checker() instanceof HealthChecker.None;
     }
 
     /** Whether the cluster says nothing that a server would not assume. */

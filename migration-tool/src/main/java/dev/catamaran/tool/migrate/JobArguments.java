@@ -36,6 +36,7 @@ public final class JobArguments {
                 "confirm-deletes",
                 Boolean.toString(settings.limits().equals(ReconcileLimits.CONFIRMED)));
         arguments.put("leave-behind", Boolean.toString(settings.leaveBehind()));
+        arguments.put("on-conflict", settings.onConflict().name());
         return arguments;
     }
 
@@ -79,7 +80,9 @@ public final class JobArguments {
                 Integer.parseInt(arguments.getOrDefault("rate", "0")),
                 Boolean.parseBoolean(arguments.get("mirror")),
                 confirmed ? ReconcileLimits.CONFIRMED : ReconcileLimits.DEFAULT,
-                Boolean.parseBoolean(arguments.get("leave-behind")));
+                Boolean.parseBoolean(arguments.get("leave-behind")),
+                OnConflict.valueOf(
+                        arguments.getOrDefault("on-conflict", OnConflict.REFUSE.name())));
     }
 
     private static Credentials credentials(

@@ -2,12 +2,13 @@ package dev.catamaran.tool.migrate;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.job.Claim;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
+import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.LeaseKeeper;
 import dev.catamaran.tool.job.LostClaimException;
 import dev.catamaran.tool.job.Step;
@@ -23,8 +24,11 @@ import dev.catamaran.tool.records.RecordSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,11 +49,22 @@ public final class Migration {
 
     private final MigrationSettings settings;
     private final Progress progress;
+    private final Optional<Journal> journal;
     private final long begunNanos = System.nanoTime();
 
     public Migration(MigrationSettings settings, Progress progress) {
+        this(settings, progress, Optional.empty());
+    }
+
+    private Migration(MigrationSettings settings, Progress progress, Optional<Journal> journal) {
         this.settings = requireNonNull(settings, "settings is null");
         this.progress = requireNonNull(progress, "progress is null");
+        this.journal = journal;
+    }
+
+    /** The same migration, which knows from this journal what earlier ones left at the target. */
+    public Migration remembering(Journal earlier) {
+        return new Migration(settings, progress, Optional.of(earlier));
     }
 
     /** What a run would write; writes nothing. */
@@ -59,12 +74,13 @@ public final class Migration {
             if (loaded instanceof Loaded.Refused refused) {
                 return MigrationReport.early(Verdict.REFUSED, refused.text());
             }
-            RecordSet records = ((Loaded.Records) loaded).records();
-            LiveRegistry registry = connect(server, records);
-            MigrationPlan plan = planner(registry).plan(records, registry.read(progress), false);
-            if (!settings.leaveBehind() && !plan.leftBehind().isEmpty()) {
-                return MigrationReport.early(Verdict.REFUSED, plan.cannotBeHeld(registry.kind()));
+            Loaded.Records source = (Loaded.Records) loaded;
+            LiveRegistry registry = connect(server, source.records());
+            Preflight preflight = Preflight.of(settings, source, inspect(registry), Set.of());
+            if (preflight.refusal().isPresent()) {
+                return refused(Verdict.REFUSED, preflight);
             }
+            MigrationPlan plan = preflight.plan();
             String also = alsoCreates(registry.unlisted(plan.namespaces()));
             return new MigrationReport(
                     "",
@@ -80,7 +96,8 @@ public final class Migration {
                     differences(plan),
                     plan.notCarried(),
                     List.of(),
-                    digests(plan));
+                    digests(plan),
+                    preflight.warnings());
         } catch (RefusedException e) {
             return MigrationReport.early(Verdict.REFUSED, e.getMessage());
         } catch (IOException e) {
@@ -134,16 +151,20 @@ public final class Migration {
                                 + " again");
             }
             LiveRegistry registry = connect(server, records);
-            RegistryTable found = registry.read(progress);
-            MigrationPlan plan = planner(registry).plan(records, found, false);
-            if (!settings.leaveBehind() && !plan.leftBehind().isEmpty()) {
-                return MigrationReport.early(
-                        resumed ? Verdict.FAILED : Verdict.REFUSED,
-                        plan.cannotBeHeld(registry.kind()));
+            Preflight.Target target = inspect(registry);
+            Set<String> begun =
+                    steps.stream()
+                            .filter(step -> step.state() != Step.State.DONE)
+                            .map(Step::subject)
+                            .collect(Collectors.toSet());
+            Preflight preflight = Preflight.of(settings, (Loaded.Records) loaded, target, begun);
+            if (preflight.refusal().isPresent()) {
+                return refused(resumed ? Verdict.FAILED : Verdict.REFUSED, preflight);
             }
+            MigrationPlan plan = preflight.plan();
             List<Step> known = steps;
             if (!resumed || !digest.equals(job.digests().source())) {
-                known = PlanRecord.steps(plan);
+                known = PlanRecord.steps(preflight, resumed ? Map.of() : target.history());
                 claim.plan(
                         PlanRecord.text(plan, registry.kind(), (Loaded.Records) loaded),
                         new Job.Digests(digest, plan.present().digest().hex(), ""),
@@ -151,7 +172,7 @@ public final class Migration {
             } else {
                 settle(claim, plan, known);
             }
-            return new Passes(claim, lease, registry, records).go(plan, known);
+            return new Passes(claim, lease, registry, preflight).go(plan, known);
         } catch (RefusedException e) {
             return MigrationReport.early(Verdict.REFUSED, e.getMessage());
         } catch (LostClaimException e) {
@@ -162,6 +183,25 @@ public final class Migration {
         }
     }
 
+    private Preflight.Target inspect(LiveRegistry registry) throws IOException {
+        registry.requireReady();
+        Map<String, String> history =
+                journal.isEmpty()
+                        ? Map.of()
+                        : CopyHistory.of(journal.get(), settings.to(), registry.members());
+        return new Preflight.Target(
+                registry.kind(), registry.limits(), registry.readAsTarget(progress), history);
+    }
+
+    private MigrationReport refused(Verdict verdict, Preflight preflight) {
+        return MigrationReport.early(
+                verdict,
+                preflight.refusal().orElseThrow(),
+                settings.onConflict() == OnConflict.REFUSE
+                        ? preflight.conflicts().differences()
+                        : List.of());
+    }
+
     private boolean isLive() {
         return settings.from() instanceof Source.Live;
     }
@@ -169,14 +209,12 @@ public final class Migration {
     /** Steps whose work is found done: the run before was killed before it could say so. */
     private static void settle(Claim claim, MigrationPlan plan, List<Step> steps)
             throws IOException {
+        Set<String> open =
+                plan.work().keySet().stream().map(ServiceKey::text).collect(Collectors.toSet());
         List<Step> done =
                 steps.stream()
                         .filter(step -> step.state() != Step.State.DONE)
-                        .filter(
-                                step ->
-                                        plan.work().keySet().stream()
-                                                .noneMatch(
-                                                        key -> key.text().equals(step.subject())))
+                        .filter(step -> !open.contains(step.subject()))
                         .map(step -> step.ended(Step.State.DONE, "found done"))
                         .toList();
         claim.ended(done);
@@ -188,7 +226,7 @@ public final class Migration {
         private final Claim claim;
         private final LeaseKeeper lease;
         private final LiveRegistry registry;
-        private final RecordSet records;
+        private final Preflight preflight;
         private final List<String> failures = new ArrayList<>();
         private final List<String> created = new ArrayList<>();
         private final List<String> unlisted = new ArrayList<>();
@@ -197,11 +235,11 @@ public final class Migration {
         private int removed;
         private long writingNanos;
 
-        Passes(Claim claim, LeaseKeeper lease, LiveRegistry registry, RecordSet records) {
+        Passes(Claim claim, LeaseKeeper lease, LiveRegistry registry, Preflight preflight) {
             this.claim = claim;
             this.lease = lease;
             this.registry = registry;
-            this.records = records;
+            this.preflight = preflight;
         }
 
         MigrationReport go(MigrationPlan first, List<Step> steps) throws IOException {
@@ -226,9 +264,14 @@ public final class Migration {
 
         /** What is still to be written, once the target has had time to show what was. */
         private MigrationPlan next() throws IOException {
-            return Settling.plan(
-                    () -> planner(registry).plan(records, registry.read(progress), true),
-                    failures.isEmpty());
+            return Settling.plan(this::replan, failures.isEmpty());
+        }
+
+        /** A service that was equal at first and differs now has a newer write at the target. */
+        private MigrationPlan replan() throws IOException {
+            MigrationPlan plan =
+                    preflight.planner().plan(registry.readAsTarget(progress).table(), true);
+            return settings.overwrites() ? plan : plan.only(preflight.plan().work().keySet());
         }
 
         private void createNamespaces(MigrationPlan plan) throws IOException {
@@ -329,7 +372,8 @@ public final class Migration {
                     left,
                     Stream.concat(plan.notCarried().stream(), unlisted.stream()).toList(),
                     failures,
-                    digests(plan));
+                    digests(plan),
+                    preflight.warnings());
         }
     }
 
@@ -353,6 +397,16 @@ public final class Migration {
 
     private Loaded source() throws IOException {
         Loaded loaded = SourceReader.read(settings.from(), settings.fromAccess(), progress);
+        if (loaded instanceof Loaded.Records part
+                && !part.missing().isEmpty()
+                && (settings.mirror() || !settings.leaveBehind())) {
+            return new Loaded.Refused(
+                    "the source is incomplete:\n  "
+                            + String.join("\n  ", part.missing())
+                            + "\n"
+                            + "Mend it, or give --leave-behind without --mirror to carry the"
+                            + " rest");
+        }
         boolean empty =
                 loaded instanceof Loaded.Records found
                         && found.records().table().recordCount() == 0;
@@ -361,10 +415,6 @@ public final class Migration {
                         "the source holds no record at all, and --mirror would empty the target."
                                 + " Look at the source (catamaran inspect), or leave --mirror out")
                 : loaded;
-    }
-
-    private MigrationPlanner planner(LiveRegistry registry) {
-        return new MigrationPlanner(registry.kind(), settings.mirror(), settings.limits());
     }
 
     /** What a run would change, or what it left; records that stay at the target are no part. */

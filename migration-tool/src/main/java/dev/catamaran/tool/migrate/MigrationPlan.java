@@ -54,6 +54,13 @@ public record MigrationPlan(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** The same plan, writing only to these services. */
+    MigrationPlan only(Set<ServiceKey> services) {
+        SortedMap<ServiceKey, ServiceWork> some = new TreeMap<>(work);
+        some.keySet().retainAll(services);
+        return new MigrationPlan(wanted, present, some, kept, because, unseen, leftBehind, lost);
+    }
+
     /** Number of single writes. */
     public int writes() {
         return work.values().stream().mapToInt(ServiceWork::size).sum();

@@ -14,15 +14,19 @@ import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.EntryForm;
 import dev.catamaran.tool.live.ServerKind;
 import dev.catamaran.tool.live.VisibleRecords;
 import dev.catamaran.tool.records.RecordSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides what to write. Pure; asked twice, same answer. */
 final class MigrationPlanner {
@@ -30,32 +34,43 @@ final class MigrationPlanner {
     private final ServerKind target;
     private final boolean mirror;
     private final ReconcileLimits limits;
+    private final boolean overwrites;
+    private final RecordSet source;
+    private final List<String> leftBehind;
+    private final List<String> lost;
 
     /**
-     * @param mirror whether what only the target has is to go
-     * @param limits more deletes than these are held back, all of them
+     * @param source what is to be reached; the target can hold all of it
+     * @param leftBehind records that the target cannot hold, in words
+     * @param lost other things that are not carried, in words
      */
-    MigrationPlanner(ServerKind target, boolean mirror, ReconcileLimits limits) {
+    MigrationPlanner(
+            ServerKind target,
+            MigrationSettings settings,
+            RecordSet source,
+            List<String> leftBehind,
+            List<String> lost) {
         this.target = target;
-        this.mirror = mirror;
-        this.limits = limits;
+        this.mirror = settings.mirror();
+        this.limits = settings.limits();
+        this.overwrites = settings.overwrites();
+        this.source = source;
+        this.leftBehind = leftBehind;
+        this.lost = Stream.concat(lost.stream(), lost(source).stream()).toList();
     }
 
     /**
      * The plan for this moment, whole: a person is shown all of it before anything is written.
      *
-     * @param all what is to be reached, as far as the target can hold it
      * @param found the target as it was read
      * @param firm whether to lay the wanted fields over instances that differ: registering them has
      *     been tried and something hides it
      */
-    MigrationPlan plan(RecordSet all, RegistryTable found, boolean firm) {
-        Holdable holdable = target.keepsOverrides() ? Holdable.of(all) : Holdable.everything(all);
-        RecordSet source = holdable.records();
+    MigrationPlan plan(RegistryTable found, boolean firm) {
         RegistryTable effective = source.effective();
         boolean hides = target.hidesEmptyClusters();
         RegistryTable wanted = VisibleRecords.of(effective, hides);
-        RegistryTable present = VisibleRecords.of(found, hides);
+        RegistryTable present = VisibleRecords.of(withoutImplied(found, wanted), hides);
         ReconcilePlan<RegistryCommand> reconciled =
                 Reconcile.all(wanted, mirror, present, limits.withMaxCommands(Integer.MAX_VALUE));
         List<RegistryCommand> commands = new ArrayList<>(reconciled.commands());
@@ -70,9 +85,9 @@ final class MigrationPlanner {
                         byService
                                 .computeIfAbsent(command.service(), key -> new ArrayList<>())
                                 .add(command));
-        int unseen = hides ? addUnseen(effective, byService) : 0;
+        int unseen = hides ? addUnseen(effective, found, byService) : 0;
         SortedMap<ServiceKey, ServiceWork> work = new TreeMap<>();
-        byService.forEach((key, its) -> work.put(key, work(key, its, source, present, firm)));
+        byService.forEach((key, its) -> work.put(key, work(key, its, wanted, present, firm)));
         return new MigrationPlan(
                 wanted,
                 present,
@@ -80,8 +95,22 @@ final class MigrationPlanner {
                 records(held, present) + stuck.size(),
                 because(reconciled.because(), stuck.size()),
                 unseen,
-                holdable.leftBehind(),
-                lost(source));
+                leftBehind,
+                lost);
+    }
+
+    /** A service that only ephemeral instances imply is no record of the target's own. */
+    private static RegistryTable withoutImplied(RegistryTable found, RegistryTable wanted) {
+        RegistryTable rest = found;
+        for (ServiceEntry entry : found.entries().values()) {
+            if (entry.service().ephemeral()
+                    && entry.instances().isEmpty()
+                    && EntryForm.isUntouched(entry)
+                    && wanted.entry(entry.key()).isEmpty()) {
+                rest = rest.without(entry.key());
+            }
+        }
+        return rest;
     }
 
     private static boolean isStuck(RegistryCommand command) {
@@ -107,21 +136,28 @@ final class MigrationPlanner {
         return (int) records;
     }
 
-    /** Clusters that the target takes but does not show are written each time: it costs little. */
-    private static int addUnseen(
-            RegistryTable effective, SortedMap<ServiceKey, List<RegistryCommand>> byService) {
+    /**
+     * Clusters that the target takes but does not show are written each time: it costs little. One
+     * that the target shows with settings, because it has instances there, is the target's own.
+     */
+    private int addUnseen(
+            RegistryTable effective,
+            RegistryTable found,
+            SortedMap<ServiceKey, List<RegistryCommand>> byService) {
         int unseen = 0;
         for (ServiceEntry entry : effective.entries().values()) {
+            Set<String> filled = new HashSet<>();
+            entry.instances().values().stream()
+                    .filter(instance -> !instance.ephemeral())
+                    .forEach(instance -> filled.add(instance.key().cluster()));
             for (ClusterRecord cluster : entry.clusters().values()) {
-                boolean filled =
-                        entry.instances().values().stream()
-                                .anyMatch(
-                                        instance ->
-                                                !instance.ephemeral()
-                                                        && instance.key()
-                                                                .cluster()
-                                                                .equals(cluster.key().name()));
-                if (!filled && !VisibleRecords.isDefault(cluster)) {
+                String name = cluster.key().name();
+                if (filled.contains(name) || VisibleRecords.isDefault(cluster)) {
+                    continue;
+                }
+                Optional<ClusterRecord> shown =
+                        found.entry(entry.key()).map(there -> there.clusters().get(name));
+                if (overwrites || shown.map(VisibleRecords::isDefault).orElse(true)) {
                     byService
                             .computeIfAbsent(entry.key(), key -> new ArrayList<>())
                             .add(new RegistryCommand.PutCluster(cluster));
@@ -135,23 +171,32 @@ final class MigrationPlanner {
     private ServiceWork work(
             ServiceKey key,
             List<RegistryCommand> commands,
-            RecordSet source,
+            RegistryTable wanted,
             RegistryTable present,
             boolean firm) {
         Optional<ServiceEntry> raw = source.table().entry(key);
         Optional<ServiceEntry> before = present.entry(key);
         List<RegistryCommand> writes = new ArrayList<>();
         List<OverrideRecord> overrides = new ArrayList<>();
+        List<InstanceRecord> health = new ArrayList<>();
         for (RegistryCommand command : commands) {
             if (command instanceof RegistryCommand.PutInstance put) {
                 InstanceRecord shown = put.record();
                 OverrideRecord override = source.overrides().get(shown.key());
                 if (target.keepsOverrides() && override != null) {
-                    writes.add(new RegistryCommand.PutInstance(registered(raw, shown)));
+                    writes.add(
+                            new RegistryCommand.PutInstance(
+                                    registered(raw, shown).withHealthy(shown.healthy())));
                     overrides.add(override);
                     continue;
                 }
                 writes.add(put);
+                if (!target.keepsOverrides()
+                        && has(before, shown.key())
+                        && VisibleRecords.hasManualHealth(
+                                wanted.entry(key).orElseThrow(), shown.key())) {
+                    health.add(shown);
+                }
                 if (target.keepsOverrides() && firm && has(before, shown.key())) {
                     overrides.add(asOverride(shown));
                 }
@@ -171,7 +216,7 @@ final class MigrationPlanner {
                 writes.add(command);
             }
         }
-        return new ServiceWork(writes, overrides, before.isPresent());
+        return new ServiceWork(writes, overrides, health, before.isPresent());
     }
 
     private static boolean has(Optional<ServiceEntry> entry, InstanceKey key) {

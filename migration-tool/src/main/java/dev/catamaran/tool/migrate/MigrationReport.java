@@ -17,6 +17,7 @@ import java.util.List;
  * @param lost what the target has no place for
  * @param failures the first writes that the target refused
  * @param digests of the wanted and the reached records
+ * @param warnings what an operator should know and what stops nothing
  */
 public record MigrationReport(
         String jobId,
@@ -26,7 +27,8 @@ public record MigrationReport(
         List<Difference> differences,
         List<String> lost,
         List<String> failures,
-        Digests digests) {
+        Digests digests,
+        List<String> warnings) {
 
     /** How it ended. */
     public enum Verdict {
@@ -93,7 +95,7 @@ public record MigrationReport(
     /** The same report, of this job. */
     MigrationReport of(String job) {
         return new MigrationReport(
-                job, verdict, because, counts, differences, lost, failures, digests);
+                job, verdict, because, counts, differences, lost, failures, digests, warnings);
     }
 
     public MigrationReport {
@@ -103,18 +105,25 @@ public record MigrationReport(
         differences = List.copyOf(differences);
         lost = List.copyOf(lost);
         failures = List.copyOf(failures);
+        warnings = List.copyOf(warnings);
     }
 
     /** A run that ended before it had planned anything. */
     static MigrationReport early(Verdict verdict, String because) {
+        return early(verdict, because, List.of());
+    }
+
+    /** A run that ended before its first write because of these differences. */
+    static MigrationReport early(Verdict verdict, String because, List<Difference> differences) {
         return new MigrationReport(
                 "",
                 verdict,
                 because,
                 Counts.NONE,
+                differences,
                 List.of(),
                 List.of(),
-                List.of(),
-                new Digests("", ""));
+                new Digests("", ""),
+                List.of());
     }
 }

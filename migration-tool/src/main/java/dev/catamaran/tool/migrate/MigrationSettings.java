@@ -19,6 +19,7 @@ import dev.catamaran.tool.live.ServerAddress;
  * @param limits how much may go before a person must confirm
  * @param leaveBehind whether to carry the rest where the target cannot hold some of the records;
  *     else nothing is written
+ * @param onConflict what to do with records that may be newer at the target
  */
 public record MigrationSettings(
         Source from,
@@ -29,11 +30,41 @@ public record MigrationSettings(
         int perSecond,
         boolean mirror,
         ReconcileLimits limits,
-        boolean leaveBehind) {
+        boolean leaveBehind,
+        OnConflict onConflict) {
 
     public MigrationSettings {
         requireNonNull(from, "from is null");
         requireNonNull(to, "to is null");
+    }
+
+    /** Whether the source wins wherever the target differs. */
+    boolean overwrites() {
+        return mirror || onConflict == OnConflict.OVERWRITE;
+    }
+
+    /** Settings of a migration that refuses to undo newer writes. */
+    public MigrationSettings(
+            Source from,
+            ServerAddress to,
+            Access fromAccess,
+            Access toAccess,
+            Interface by,
+            int perSecond,
+            boolean mirror,
+            ReconcileLimits limits,
+            boolean leaveBehind) {
+        this(
+                from,
+                to,
+                fromAccess,
+                toAccess,
+                by,
+                perSecond,
+                mirror,
+                limits,
+                leaveBehind,
+                OnConflict.REFUSE);
     }
 
     /** Settings of a migration that leaves nothing behind. */

@@ -1,9 +1,14 @@
 package dev.catamaran.tool.migrate;
 
+import dev.catamaran.registry.digest.Digest;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.job.Step;
 import dev.catamaran.tool.live.ServerKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,21 +17,42 @@ final class PlanRecord {
 
     private static final int MAX_PLAN_LINES = 100;
 
+    /** The digest in the step of a service that is removed. */
+    static final String NO_SERVICE = "none";
+
+    /** The digest in the step of a service in which the target kept its own values. */
+    private static final String MIXED = "mixed";
+
     private PlanRecord() {}
 
-    static List<Step> steps(MigrationPlan plan) {
+    /**
+     * A step for each service that is written. One that is equal already gets a finished step,
+     * unless the history knows it so: later runs tell by these what the target has changed.
+     */
+    static List<Step> steps(Preflight preflight, Map<String, String> history) {
+        MigrationPlan plan = preflight.plan();
+        SortedSet<ServiceKey> keys = new TreeSet<>(plan.work().keySet());
+        keys.addAll(plan.wanted().entries().keySet());
         List<Step> steps = new ArrayList<>();
-        plan.work()
-                .forEach(
-                        (key, work) -> {
-                            String digest = plan.wanted().digest(key.text()).hex();
-                            steps.add(
-                                    Step.pending(
-                                            steps.size(),
-                                            key.text(),
-                                            digest,
-                                            work.size() + " writes"));
-                        });
+        for (ServiceKey key : keys) {
+            String digest =
+                    preflight.conflicts().differing().contains(key)
+                            ? MIXED
+                            : plan.wanted().digest(key).map(Digest::hex).orElse(NO_SERVICE);
+            ServiceWork work = plan.work().get(key);
+            if (work != null) {
+                steps.add(Step.pending(steps.size(), key.text(), digest, work.size() + " writes"));
+            } else if (!digest.equals(history.get(key.text()))) {
+                steps.add(
+                        new Step(
+                                steps.size(),
+                                key.text(),
+                                Step.State.DONE,
+                                digest,
+                                "found done",
+                                0));
+            }
+        }
         return steps;
     }
 

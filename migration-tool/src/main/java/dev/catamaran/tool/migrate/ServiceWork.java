@@ -1,5 +1,6 @@
 package dev.catamaran.tool.migrate;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import java.util.List;
@@ -9,19 +10,24 @@ import java.util.List;
  *
  * @param commands services before clusters before instances, deletes first
  * @param overrides what to lay over instances afterwards
+ * @param health instances whose health is to be set by a call of its own
  * @param exists whether the target has the service
  */
 public record ServiceWork(
-        List<RegistryCommand> commands, List<OverrideRecord> overrides, boolean exists) {
+        List<RegistryCommand> commands,
+        List<OverrideRecord> overrides,
+        List<InstanceRecord> health,
+        boolean exists) {
 
     public ServiceWork {
         commands = List.copyOf(commands);
         overrides = List.copyOf(overrides);
+        health = List.copyOf(health);
     }
 
     /** Number of single writes. */
     public int size() {
-        return commands.size() + overrides.size();
+        return commands.size() + overrides.size() + health.size();
     }
 
     /** Number of those that remove something. */

@@ -3,6 +3,7 @@ package dev.catamaran.tool.migrate;
 import dev.catamaran.tool.home.HomeContents;
 import dev.catamaran.tool.home.HomeInspector;
 import dev.catamaran.tool.home.HomeReader;
+import dev.catamaran.tool.live.LiveReading;
 import dev.catamaran.tool.live.LiveRegistry;
 import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.Progress;
@@ -13,23 +14,46 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads any source, whole or not at all. */
+/** Reads any source, and never passes a part of it for the whole. */
 public final class SourceReader {
 
     private SourceReader() {}
 
     /**
-     * Everything persistent that the source holds.
+     * Everything persistent that the source holds. A live server that cannot show itself to be
+     * complete is refused.
      *
      * @throws IOException if it cannot be read
      */
     public static Loaded read(Source source, Access access, Progress progress) throws IOException {
+        Loaded loaded = readUnproven(source, access, progress);
+        return loaded instanceof Loaded.Records found && !found.doubts().isEmpty()
+                ? new Loaded.Refused(
+                        String.join(".\n", found.doubts())
+                                + ".\n"
+                                + "To take what the server shows all the same: catamaran export"
+                                + " --allow-incomplete")
+                : loaded;
+    }
+
+    /**
+     * Everything persistent that the source shows, with the doubts whether that is all.
+     *
+     * @throws IOException if it cannot be read
+     */
+    public static Loaded readUnproven(Source source, Access access, Progress progress)
+            throws IOException {
         if (source instanceof Source.Homes homes) {
             return homes(homes.folders());
         }
         if (source instanceof Source.Export export) {
             ExportFile file = ExportFile.read(export.file());
-            return new Loaded.Records(file.records(), file.header().version(), false);
+            return new Loaded.Records(
+                    file.records(),
+                    file.header().version(),
+                    false,
+                    file.header().missing(),
+                    List.of());
         }
         if (source instanceof Source.Live live) {
             return live(live, access, progress);
@@ -56,10 +80,13 @@ public final class SourceReader {
         try (LiveServer server = new LiveServer(live.address(), access.credentials());
                 LiveRegistry registry =
                         LiveRegistry.connect(server, access.namespaces(), access.parallel())) {
+            LiveReading reading = registry.readAsSource(progress);
             return new Loaded.Records(
-                    RecordSet.of(registry.read(progress)),
+                    RecordSet.of(reading.table()),
                     registry.kind().version(),
-                    registry.kind().hidesEmptyClusters());
+                    registry.kind().hidesEmptyClusters(),
+                    reading.missing(),
+                    reading.doubts());
         } catch (RefusedException e) {
             return new Loaded.Refused(e.getMessage());
         }

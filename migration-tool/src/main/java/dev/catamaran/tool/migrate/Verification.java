@@ -7,6 +7,7 @@ import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.tool.live.VisibleRecords;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How two sources compare, by what can be compared of them (see {@link VisibleRecords}).
@@ -17,9 +18,14 @@ import java.util.List;
  *     {@code ADDED}
  * @param emptyClustersUnseen whether clusters without instances were left out, because one of the
  *     servers does not show them
+ * @param missing records that one of the two has and that could not be read
  */
 public record Verification(
-        Side left, Side right, List<Difference> differences, boolean emptyClustersUnseen) {
+        Side left,
+        Side right,
+        List<Difference> differences,
+        boolean emptyClustersUnseen,
+        List<String> missing) {
 
     /** One of the two. */
     public record Side(String digest, int services, int instances) {
@@ -32,6 +38,7 @@ public record Verification(
         requireNonNull(left, "left is null");
         requireNonNull(right, "right is null");
         differences = List.copyOf(differences);
+        missing = List.copyOf(missing);
     }
 
     /**
@@ -43,10 +50,16 @@ public record Verification(
         boolean unseen = left.hidesEmptyClusters() || right.hidesEmptyClusters();
         RegistryTable a = VisibleRecords.of(left.records().effective(), unseen);
         RegistryTable b = VisibleRecords.of(right.records().effective(), unseen);
-        return new Verification(Side.of(a), Side.of(b), Diff.between(a, b, limit), unseen);
+        List<String> missing =
+                Stream.concat(
+                                left.missing().stream().map(record -> "A: " + record),
+                                right.missing().stream().map(record -> "B: " + record))
+                        .toList();
+        return new Verification(Side.of(a), Side.of(b), Diff.between(a, b, limit), unseen, missing);
     }
 
+    /** Whether both were read whole and nothing differs. */
     public boolean areEqual() {
-        return left.digest().equals(right.digest());
+        return missing.isEmpty() && left.digest().equals(right.digest());
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.migrate;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.RegistryCommand.PutCluster;
@@ -131,6 +132,12 @@ final class WorkRunner {
             for (OverrideRecord override : work.overrides()) {
                 permit();
                 rejected(() -> writer.put(override));
+                written.incrementAndGet();
+                progress.advanced(1);
+            }
+            for (InstanceRecord instance : work.health()) {
+                permit();
+                rejected(() -> writer.putHealth(instance));
                 written.incrementAndGet();
                 progress.advanced(1);
             }

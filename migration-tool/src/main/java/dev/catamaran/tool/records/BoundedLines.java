@@ -2,6 +2,7 @@ package dev.catamaran.tool.records;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,26 +13,50 @@ final class BoundedLines {
 
     private final BufferedReader in;
     private final Path file;
+    private final char[] buffer = new char[8192];
+    private int position;
+    private int filled;
     private int number;
+    private boolean afterCarriageReturn;
 
     BoundedLines(BufferedReader in, Path file) {
         this.in = requireNonNull(in, "in is null");
         this.file = requireNonNull(file, "file is null");
     }
 
+    /** The number of the line that was read last. */
+    int number() {
+        return number;
+    }
+
     /**
-     * The next line without its end; null at the end of the file.
+     * The next line that is not blank, without invisible characters around it; null at the end of
+     * the file. Any line end counts.
      *
      * @throws IOException if it cannot be read or is longer than {@code longest} characters
      */
     @Nullable String next(int longest) throws IOException {
+        for (String line = line(longest); line != null; line = line(longest)) {
+            String stripped = SavedText.strip(line);
+            if (!stripped.isEmpty()) {
+                return stripped;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String line(int longest) throws IOException {
         number++;
-        int first = in.read();
+        int first = read();
+        if (afterCarriageReturn && first == '\n') {
+            first = read();
+        }
         if (first < 0) {
             return null;
         }
         StringBuilder line = new StringBuilder();
-        for (int c = first; c >= 0 && c != '\n'; c = in.read()) {
+        int c = first;
+        for (; c >= 0 && c != '\n' && c != '\r'; c = read()) {
             if (line.length() == longest) {
                 throw new IOException(
                         file
@@ -44,10 +69,16 @@ final class BoundedLines {
             }
             line.append((char) c);
         }
-        int end = line.length();
-        if (end > 0 && line.charAt(end - 1) == '\r') {
-            line.setLength(end - 1);
-        }
+        afterCarriageReturn = c == '\r';
         return line.toString();
+    }
+
+    /** {@link BufferedReader#read()} takes a lock for each character. */
+    private int read() throws IOException {
+        if (position == filled) {
+            filled = Math.max(0, in.read(buffer));
+            position = 0;
+        }
+        return filled == 0 ? -1 : buffer[position++];
     }
 }

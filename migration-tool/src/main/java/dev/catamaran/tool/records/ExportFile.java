@@ -2,9 +2,11 @@ package dev.catamaran.tool.records;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,26 +89,23 @@ public record ExportFile(ExportHeader header, RecordSet records) {
      *     says; the message names what and where
      */
     public static ExportFile read(Path file) throws IOException {
-        try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+        try (InputStream bytes = Files.newInputStream(file);
+                BufferedReader in = SavedText.reader(bytes)) {
             BoundedLines lines = new BoundedLines(in, file);
             String first = lines.next(MAX_HEADER);
-            ExportHeader header = header(first == null ? "" : ByteOrderMark.removed(first), file);
+            ExportHeader header = header(first == null ? "" : first, file);
             RecordReader reader = new RecordReader();
-            String line = lines.next(MAX_LINE);
-            for (int number = 2; line != null; number++) {
+            for (String line = lines.next(MAX_LINE); line != null; line = lines.next(MAX_LINE)) {
                 try {
                     reader.add(line);
                 } catch (IOException e) {
                     throw new IOException(
-                            file + " line " + number + ": " + e.getMessage(), e.getCause());
+                            file + " line " + lines.number() + ": " + e.getMessage(), e.getCause());
                 }
-                line = lines.next(MAX_LINE);
             }
             RecordSet records = reader.records();
-            ExportHeader found =
-                    ExportHeader.of(records, header.source(), header.version())
-                            .besideServer(header.serverWasRunning());
-            if (!found.equals(header)) {
+            ExportHeader found = ExportHeader.of(records, header.source(), header.version());
+            if (!found.agreesWith(header)) {
                 throw new IOException(
                         file
                                 + " does not hold what its first line says: "
@@ -116,20 +115,15 @@ public record ExportFile(ExportHeader header, RecordSet records) {
                                 + ". It was cut off or edited: export it again");
             }
             return new ExportFile(header, records);
-        } catch (java.nio.charset.CharacterCodingException e) {
-            throw new IOException(file + " is not UTF-8 text, so it is no export file", e);
         }
     }
 
     /** Whether the file begins as an export does; a cheap look, not a check. */
     public static boolean looksLike(Path file) throws IOException {
-        byte[] head = new byte[64];
-        int length;
-        try (java.io.InputStream in = Files.newInputStream(file)) {
-            length = in.readNBytes(head, 0, head.length);
+        try (InputStream in = Files.newInputStream(file)) {
+            return SavedText.strip(SavedText.decode(in.readNBytes(256)))
+                    .startsWith("{\"kind\":\"" + RecordForm.HEADER + "\"");
         }
-        return ByteOrderMark.removed(new String(head, 0, length, StandardCharsets.UTF_8))
-                .startsWith("{\"kind\":\"" + RecordForm.HEADER + "\"");
     }
 
     private static String line(ExportHeader header) {
@@ -145,6 +139,9 @@ public record ExportFile(ExportHeader header, RecordSet records) {
         node.put("digest", header.digest());
         if (header.serverWasRunning()) {
             node.put("serverWasRunning", true);
+        }
+        if (!header.missing().isEmpty()) {
+            header.missing().forEach(node.putArray("missing")::add);
         }
         return node.toString();
     }
@@ -174,7 +171,8 @@ public record ExportFile(ExportHeader header, RecordSet records) {
                     node.path("instances").asInt(-1),
                     node.path("overrides").asInt(-1),
                     node.path("digest").asString(""),
-                    node.path("serverWasRunning").asBoolean(false));
+                    node.path("serverWasRunning").asBoolean(false),
+                    node.path("missing").valueStream().map(text -> text.asString("")).toList());
         } catch (JacksonException e) {
             throw new IOException(file + " is no export file: its first line is not JSON", e);
         }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 
 /**
@@ -82,8 +84,18 @@ public final class FakeNacos implements AutoCloseable {
 
     RegistryTable table = RegistryTable.EMPTY;
 
-    /** Whether anything tells its namespaces; nothing does in 2.5 without the console. */
+    /** Whether anything tells its namespaces; a gateway may hide both routes. */
     volatile boolean listsNamespaces = true;
+
+    /** Whether its raft groups have leaders. */
+    volatile boolean elected = true;
+
+    /** What a server of kind V2 says it is. */
+    volatile String version = "2.4.1";
+
+    /** Asked first for every read; an answer replaces the server's own. */
+    volatile BiFunction<String, Map<String, String>, Optional<Answer>> reads =
+            (path, params) -> Optional.empty();
 
     /** Those that its console shows. */
     final SortedSet<String> namespaces = new TreeSet<>(Set.of("public"));
@@ -112,10 +124,6 @@ public final class FakeNacos implements AutoCloseable {
         table = records.table();
         overrides.clear();
         overrides.putAll(records.overrides());
-        if (kind == Kind.V3) {
-            // it has no other list of them
-            table.entries().keySet().forEach(key -> namespaces.add(key.namespace()));
-        }
         return this;
     }
 
@@ -218,9 +226,13 @@ public final class FakeNacos implements AutoCloseable {
         if (!open && !user.isEmpty() && !params.getOrDefault("accessToken", "").equals(token)) {
             return new Answer(403, "{\"status\":403,\"message\":\"user not found!\"}");
         }
+        Optional<Answer> illegal = illegalParameter(params);
+        if (illegal.isPresent()) {
+            return illegal.get();
+        }
         if (method.equals("GET")) {
             synchronized (this) {
-                return pages.answer(inner, params);
+                return reads.apply(inner, params).orElseGet(() -> pages.answer(inner, params));
             }
         }
         if (method.equals("POST")
@@ -228,6 +240,49 @@ public final class FakeNacos implements AutoCloseable {
             return createNamespace(params);
         }
         return write(method, inner, params);
+    }
+
+    /** Two of the parameter checks of 2.3 and later. */
+    private Optional<Answer> illegalParameter(Map<String, String> params) {
+        if (kind != Kind.V3 && !(kind == Kind.V2 && version.compareTo("2.3") > 0)) {
+            return Optional.empty();
+        }
+        if (!params.getOrDefault("namespaceId", "").matches("[\\w-]*")) {
+            return Optional.of(
+                    new Answer(
+                            400,
+                            "Param 'namespaceId/tenant' is illegal, illegal characters should not"
+                                    + " appear in the param."));
+        }
+        int length =
+                FakePages.JSON
+                        .readTree(params.getOrDefault("metadata", "{}"))
+                        .propertyStream()
+                        .mapToInt(
+                                label ->
+                                        label.getKey().length()
+                                                + label.getValue().asString().length())
+                        .sum();
+        return length > 1024
+                ? Optional.of(
+                        new Answer(
+                                400,
+                                "Param 'Metadata' is illegal, the param length should not exceed"
+                                        + " 1024."))
+                : Optional.empty();
+    }
+
+    /** Gives this answer to every read of a path that ends so. */
+    public void answering(String route, int status, String body) {
+        reads =
+                (path, params) ->
+                        Optional.of(new Answer(status, body)).filter(any -> path.endsWith(route));
+    }
+
+    /** Says that it is this release of 2.x. */
+    public FakeNacos ofVersion(String release) {
+        version = release;
+        return this;
     }
 
     private synchronized Answer createNamespace(Map<String, String> params) {

@@ -46,12 +46,12 @@ final class FakePages {
         if (path.equals("/v1/console/server/state") && console) {
             return Answer.ok(
                     server.kind == Kind.V2
-                            ? "{\"version\":\"2.4.1\"}"
+                            ? "{\"version\":\"" + server.version + "\"}"
                             : "{\"function_mode\":null,\"standalone_mode\":\"cluster\","
                                     + "\"version\":\"1.4.2\"}");
         }
         if (path.equals("/v1/core/cluster/self") && console) {
-            return self(200, server.kind == Kind.V2 ? "2.4.1" : "1.4.2");
+            return self(200, server.kind == Kind.V2 ? server.version : "1.4.2");
         }
         if (path.equals("/v3/admin/core/state") && v3) {
             // without its console it shows no version there
@@ -82,6 +82,10 @@ final class FakePages {
             case "/v1/ns/catalog/service" -> service(params);
             case "/v1/ns/catalog/instances" -> instances(params);
             case "/v1/ns/raft/datum" -> datums(params);
+            case "/v2/ns/client/list" -> server.kind == Kind.V2 ? clients() : notFound();
+            case "/v2/ns/client/publish/list" -> published(params, "namespace", "group");
+            case "/v2/ns/service" ->
+                    shown().entry(key(params)).map(entry -> data(detail(entry))).orElse(missing());
             case "/v1/ns/operator/metrics" -> Answer.ok("{\"status\":\"UP\"}");
             default -> notFound();
         };
@@ -120,14 +124,48 @@ final class FakePages {
                         .forEach(instance -> list.add(instance(instance)));
                 yield data(list);
             }
+            case "/v3/admin/ns/client/list" -> clients();
+            case "/v3/admin/ns/client/publish/list" ->
+                    published(params, "namespaceId", "groupName");
             default -> gone();
         };
+    }
+
+    private Stream<InstanceRecord> allInstances() {
+        return server.table.entries().values().stream()
+                .flatMap(entry -> entry.instances().values().stream());
+    }
+
+    private static String clientId(InstanceRecord instance) {
+        return instance.key().ip() + ":" + instance.key().port() + "#" + instance.ephemeral();
+    }
+
+    private Answer clients() {
+        return data(JSON.valueToTree(allInstances().map(FakePages::clientId).distinct().toList()));
+    }
+
+    private Answer published(Map<String, String> params, String namespace, String group) {
+        ArrayNode list = JSON.createArrayNode();
+        String id = params.get("clientId");
+        allInstances()
+                .filter(
+                        instance ->
+                                id.startsWith(instance.key().ip()) && clientId(instance).equals(id))
+                .map(InstanceRecord::service)
+                .forEach(
+                        key ->
+                                list.addObject()
+                                        .put(namespace, key.namespace())
+                                        .put(group, key.group())
+                                        .put("serviceName", key.name()));
+        return data(list);
     }
 
     private ObjectNode detail(ServiceEntry entry) {
         ObjectNode node = JSON.createObjectNode();
         node.put("namespaceId", entry.key().namespace());
         node.put("serviceName", entry.key().name());
+        node.put("ephemeral", entry.service().ephemeral());
         node.put("protectThreshold", entry.service().protectThreshold());
         node.set("metadata", labels(entry.service().metadata()));
         node.set("selector", FieldJson.selector(entry.service().selector()));
@@ -145,11 +183,22 @@ final class FakePages {
         return node;
     }
 
-    private static Answer self(int code, String version) {
+    private Answer self(int code, String version) {
         ObjectNode node = JSON.createObjectNode().put("code", code);
         ObjectNode self = node.putObject("data");
         self.put("ip", "127.0.0.1").put("port", 8848).put("state", "UP");
-        self.putObject("extendInfo").put("version", version);
+        ObjectNode info = self.putObject("extendInfo").put("version", version);
+        if (server.elected) {
+            ObjectNode groups = info.putObject("raftMetaData").putObject("metaDataMap");
+            List<String> names =
+                    server.kind == Kind.V1_CATALOG
+                            ? List.of("naming_persistent_service")
+                            : List.of(
+                                    "naming_persistent_service_v2",
+                                    "naming_service_metadata",
+                                    "naming_instance_metadata");
+            names.forEach(name -> groups.putObject(name).put("leader", "127.0.0.1:7848"));
+        }
         return Answer.ok(node.toString());
     }
 
@@ -189,14 +238,20 @@ final class FakePages {
     }
 
     private Answer names() {
+        boolean two = server.kind == Kind.V2;
         ObjectNode node = JSON.createObjectNode();
-        ObjectNode services = node.putObject("services");
+        ObjectNode services =
+                node.putObject(
+                        two && server.version.compareTo("2.2.1") >= 0
+                                ? "META-INF/services"
+                                : "services");
         for (ServiceKey key : shown().entries().keySet()) {
             // 1.x strips the group, so this list is good for namespaces only
             services.withArray(key.namespace())
                     .add(server.kind == Kind.V2 ? key.grouped() : key.name());
         }
-        return Answer.ok(node.put("count", services.size()).toString());
+        return Answer.ok(
+                node.put("count", two ? server.table.serviceCount() : services.size()).toString());
     }
 
     private Answer namespaces() {
@@ -318,7 +373,13 @@ final class FakePages {
         node.put("ip", instance.key().ip());
         node.put("port", instance.key().port());
         node.put("weight", instance.weight());
-        node.put("healthy", false);
+        // nothing answers the probes of a test
+        node.put(
+                "healthy",
+                instance.healthy()
+                        && VisibleRecords.hasManualHealth(
+                                server.table.entry(instance.service()).orElseThrow(),
+                                instance.key()));
         node.put("enabled", instance.enabled());
         node.put("ephemeral", instance.ephemeral());
         node.put("clusterName", instance.key().cluster());
@@ -352,7 +413,12 @@ final class FakePages {
                             ? server.table.entry(service.key()).map(ServiceJson::encode)
                             : server.table
                                     .entry(((LegacyKey.Instances) key).key())
-                                    .map(entry -> InstancesJson.encode(entry.instances().values()));
+                                    .map(
+                                            entry ->
+                                                    InstancesJson.encode(
+                                                            EntryForm.persistent(entry)
+                                                                    .instances()
+                                                                    .values()));
             if (value.isEmpty()) {
                 list.addNull();
             } else {

@@ -39,9 +39,15 @@ final class FakeWrites {
         ServiceKey key = FakePages.key(params);
         Answer answer =
                 switch (path.substring(path.lastIndexOf('/') + 1)) {
-                    case "service" -> service(method, key, params);
+                    case "service" ->
+                            service(
+                                    method,
+                                    key,
+                                    params,
+                                    !v1 && "true".equals(params.get("ephemeral")));
                     case "cluster" -> cluster(key, params);
-                    case "instance" -> instance(method, key, params);
+                    case "instance" ->
+                            instance(path.contains("/health/") ? "HEALTH" : method, key, params);
                     default -> new Answer(501, "no such api:" + method + ":/nacos" + path);
                 };
         if (v1) {
@@ -67,7 +73,8 @@ final class FakeWrites {
         server.table = TableEdit.apply(server.table, command);
     }
 
-    private Answer service(String method, ServiceKey key, Map<String, String> params) {
+    private Answer service(
+            String method, ServiceKey key, Map<String, String> params, boolean ephemeral) {
         Optional<ServiceEntry> known = server.table.entry(key);
         if (method.equals("DELETE")) {
             if (known.isPresent() && !known.get().instances().isEmpty()) {
@@ -92,6 +99,7 @@ final class FakeWrites {
                                         FakePages.JSON.readTree(
                                                 params.getOrDefault(
                                                         "selector", "{\"type\":\"none\"}"))),
+                                known.map(entry -> entry.service().ephemeral()).orElse(ephemeral),
                                 LegacyExtras.NONE)));
         return Answer.ok("ok");
     }
@@ -132,6 +140,13 @@ final class FakeWrites {
             apply(new RegistryCommand.RemoveInstance(key));
             return Answer.ok("ok");
         }
+        boolean healthy = Boolean.parseBoolean(params.getOrDefault("healthy", "true"));
+        Optional<InstanceRecord> known =
+                server.table.entry(service).map(entry -> entry.instances().get(key));
+        if (method.equals("HEALTH")) {
+            apply(new RegistryCommand.PutInstance(known.orElseThrow().withHealthy(healthy)));
+            return Answer.ok("ok");
+        }
         double weight = Double.parseDouble(params.get("weight"));
         boolean enabled = Boolean.parseBoolean(params.get("enabled"));
         SortedMap<String, String> metadata = labels(params.get("metadata"));
@@ -143,13 +158,18 @@ final class FakeWrites {
             server.overrides.put(key, new OverrideRecord(key, weight, enabled, metadata));
             return Answer.ok("ok");
         }
+        if (!keepsOverrides && known.isPresent()) {
+            // 1.x keeps the health that it knows
+            healthy = known.get().healthy();
+        }
         if (keepsOverrides) {
             // one instance per service and address: the cluster is a field of it
             others(service, key).forEach(other -> apply(new RegistryCommand.RemoveInstance(other)));
         }
         apply(
                 new RegistryCommand.PutInstance(
-                        InstanceRecord.persistent(key, weight, enabled, metadata)));
+                        InstanceRecord.persistent(key, weight, enabled, metadata)
+                                .withHealthy(healthy)));
         return Answer.ok("ok");
     }
 

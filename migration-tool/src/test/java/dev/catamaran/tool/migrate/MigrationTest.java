@@ -237,7 +237,20 @@ class MigrationTest {
                                 new OverrideRecord(
                                         instance, 9.0, false, new TreeMap<>(Map.of("k", "old")))));
         try (FakeNacos target = new FakeNacos(Kind.V2).holding(there)) {
-            MigrationReport report = migrate(settings(export(wanted), target, Interface.AUTO));
+            Access access = new Access(Credentials.NONE, Set.of(), 4);
+            MigrationReport report =
+                    migrate(
+                            new MigrationSettings(
+                                    export(wanted),
+                                    target.address(),
+                                    access,
+                                    access,
+                                    Interface.AUTO,
+                                    0,
+                                    false,
+                                    ReconcileLimits.DEFAULT,
+                                    false,
+                                    OnConflict.OVERWRITE));
 
             assertThat(report.verdict()).as(report.because()).isEqualTo(Verdict.DONE);
             assertThat(target.held().effective().entry(key).orElseThrow().instances().get(instance))
@@ -343,6 +356,7 @@ class MigrationTest {
         Claim claim = ((ClaimAttempt.Claimed) attempt).claim();
         Job job = journal.job(id).orElseThrow();
         return new Migration(JobArguments.settings(job.arguments(), "", ""), Progress.SILENT)
+                .remembering(journal)
                 .run(claim, job, journal.steps(id));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.catamaran.registry.records.InstanceRecord;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExportFileTest {
 
@@ -124,6 +127,22 @@ class ExportFileTest {
 
         assertThat(ExportFile.looksLike(file)).isTrue();
         assertThat(ExportFile.read(file).header()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, CRLF", "x-UTF-16LE-BOM, CRLF", "UTF-16LE, LF", "GBK, CRLF", "UTF-8, CR"})
+    void readsAFileHoweverItWasSaved(String encoding, String ends) throws IOException {
+        Path file = written(SomeRecords.rich());
+        ExportFile clean = ExportFile.read(file);
+        String end = ends.replace("CR", "\r").replace("LF", "\n");
+        String text = end + Files.readString(file).replace("\n", " \u3000" + end + end);
+
+        Files.writeString(file, text, Charset.forName(encoding));
+
+        assertThat(ExportFile.looksLike(file)).isTrue();
+        assertThat(ExportFile.read(file).header()).isEqualTo(clean.header());
+        assertThat(ExportFile.read(file).records().overrides())
+                .isEqualTo(clean.records().overrides());
     }
 
     @Test

@@ -102,6 +102,42 @@ public final class SomeRecords {
         return RecordSet.of(RegistryTable.of(entries));
     }
 
+    /** These services. */
+    public static RecordSet of(ServiceEntry... entries) {
+        return RecordSet.of(RegistryTable.of(List.of(entries)));
+    }
+
+    /** A service with default settings and a persistent instance at each port of 127.0.0.9. */
+    public static ServiceEntry service(String namespace, String name, int... ports) {
+        ServiceKey key = new ServiceKey(namespace, "G", name);
+        ServiceEntry entry = ServiceEntry.of(ServiceRecord.ofDefaults(key));
+        for (int port : ports) {
+            entry = entry.withInstance(instance(at(key, port), 1, true, Map.of()));
+        }
+        return entry;
+    }
+
+    /** A service with a threshold and one ephemeral instance. */
+    public static ServiceEntry ephemeral(String name, float threshold) {
+        ServiceKey key = new ServiceKey("public", "G", name);
+        return ServiceEntry.of(ServiceRecord.of(key, threshold, Map.of()))
+                .withInstance(
+                        new InstanceRecord(
+                                at(key, 80),
+                                1,
+                                true,
+                                true,
+                                true,
+                                new TreeMap<>(),
+                                "",
+                                LegacyExtras.NONE));
+    }
+
+    /** The instance at this port of 127.0.0.9. */
+    public static InstanceKey at(ServiceKey service, int port) {
+        return new InstanceKey(service, "127.0.0.9", port, "DEFAULT");
+    }
+
     private static InstanceRecord instance(
             InstanceKey key, double weight, boolean enabled, Map<String, String> metadata) {
         return InstanceRecord.persistent(key, weight, enabled, metadata);
