@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a planned hop would lose if the servers were replaced on their homes. Pure. */
 final class HopRules {
@@ -87,7 +88,10 @@ final class HopRules {
                         "releases from " + s.from() + " to " + s.to() + " need preparation",
                         "none of this can be seen from outside, so none of it was checked",
                         List.of(),
-                        checks.stream().map(check -> "check: " + check).toList()));
+                        Stream.concat(
+                                        checks.stream().map(check -> "check: " + check),
+                                        PathPlanner.schemaCommands(s).stream())
+                                .toList()));
     }
 
     private static Finding notUpgraded(LiveNode node, VersionRange to) {

@@ -37,7 +37,9 @@ final class InventoryRules {
                 List.of(),
                 List.of(
                         "back up the configurations before any hop, and replace no server by a"
-                                + " Catamaran member while its vote there is needed"));
+                                + " Catamaran member while its vote there is needed",
+                        "to move them to MySQL, stop the servers: catamaran schema import-derby"
+                                + " HOME... --url JDBC_URL"));
     }
 
     private static Finding clients(SortedMap<String, Integer> clients) {

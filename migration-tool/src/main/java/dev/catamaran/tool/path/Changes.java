@@ -2,6 +2,7 @@ package dev.catamaran.tool.path;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.path.Situation.Storage;
+import dev.catamaran.tool.schema.NacosTables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,11 @@ final class Changes {
      */
     private record Change(MemberVersion since, boolean embeddedToo, String text) {}
 
+    static final String IMPORT_DERBY = "catamaran schema import-derby HOME... --url JDBC_URL";
+
+    private static final MemberVersion ENCRYPTION = Releases.v("2.1.0");
+    private static final List<MemberVersion> SCHEMA_CHANGES =
+            List.of(Releases.v("1.2.0"), ENCRYPTION, Releases.v("2.5.0"));
     private static final MemberVersion ONLY_1X = Releases.v("1.4.5");
 
     private static final List<Change> CHANGES =
@@ -116,6 +122,11 @@ final class Changes {
                                 + " nacos.core.api.compatibility.admin.enabled and"
                                 + " nacos.core.api.compatibility.console.enabled are true; clients"
                                 + " keep working"),
+                    change(
+                            "3.1.0",
+                            false,
+                            "the database has what conf/mysql-schema.sql of that release adds:"
+                                    + " catamaran schema knows releases up to 3.0"),
                     change("3.2.0", true, "clients below 2.0 are not served any more"));
 
     private Changes() {}
@@ -126,18 +137,57 @@ final class Changes {
 
     /** What the step from {@code here} to {@code to} crosses. */
     static List<String> between(Situation here, MemberVersion to) {
+        List<String> texts = new ArrayList<>(crossed(here, to, here.storage() != Storage.EMBEDDED));
+        if (here.storage() == Storage.EMBEDDED && crosses(here, to, ENCRYPTION)) {
+            texts.add(
+                    "Derby lacks the column encrypted_data_key, and Nacos does not add it. To keep"
+                            + " the configuration, stop the servers and move it to MySQL first: "
+                            + IMPORT_DERBY);
+        }
+
+        return texts;
+    }
+
+    static List<String> besidesTheDatabase(Situation here, MemberVersion to) {
+        return crossed(here, to, false);
+    }
+
+    private static List<String> crossed(Situation here, MemberVersion to, boolean database) {
         List<String> texts = new ArrayList<>();
         for (Change change : CHANGES) {
-            boolean crossed =
-                    Releases.isBelow(here.from(), change.since())
-                            && !Releases.isBelow(to, change.since());
+            boolean crossed = crosses(here, to, change.since());
             // 2.0 branched off before 1.4.5
             crossed &= to.below2() || !change.since().equals(ONLY_1X);
-            boolean concerns = change.embeddedToo() || here.storage() != Storage.EMBEDDED;
+            boolean concerns = change.embeddedToo() || database;
             if (crossed && concerns) {
                 texts.add(change.text());
             }
         }
         return texts;
+    }
+
+    /** The commands that extend an external database for this step; none if it needs nothing. */
+    static List<String> schemaCommands(Situation here, MemberVersion to) {
+        if (here.storage() == Storage.EMBEDDED
+                || SCHEMA_CHANGES.stream().noneMatch(since -> crosses(here, to, since))) {
+            return List.of();
+        }
+        String options = " --home HOME --to " + schemaVersion(to);
+        return List.of(
+                "catamaran schema plan"
+                        + options
+                        + "      # prints the DDL, and which steps lock a table",
+                "catamaran schema apply"
+                        + options
+                        + "      # once, before the first node; the servers stay up");
+    }
+
+    /** The nearest version that {@code catamaran schema} knows. */
+    static MemberVersion schemaVersion(MemberVersion to) {
+        return NacosTables.knows(to) ? to : Releases.FIRST_3X;
+    }
+
+    private static boolean crosses(Situation here, MemberVersion to, MemberVersion since) {
+        return Releases.isBelow(here.from(), since) && !Releases.isBelow(to, since);
     }
 }

@@ -2,7 +2,7 @@ package dev.catamaran.tool.path;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.path.Releases.Rocks;
-import dev.catamaran.tool.path.Situation.Storage;
+import dev.catamaran.tool.schema.NacosTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ final class Hops {
                             + " may stay off only because the double write is closed by now");
         }
         checks.addAll(Changes.between(here, to));
-        List<String> commands = new ArrayList<>();
+        List<String> commands = new ArrayList<>(Changes.schemaCommands(here, to));
         if (!from.below2()) {
             checks.add(
                     "with logins on, and always from 3.0 on, TOKEN holds an admin's access token");
@@ -166,17 +166,26 @@ final class Hops {
     }
 
     static Hop fresh(Situation s) {
-        List<String> checks = new ArrayList<>(Changes.between(s, s.to()));
-        if (s.storage() != Storage.EMBEDDED) {
-            checks.add("a database of its own: two clusters must not share one");
+        // the new cluster gets a new database, so no change of an old one concerns it
+        List<String> checks = new ArrayList<>(Changes.besidesTheDatabase(s, s.to()));
+        checks.add("a database of its own: two clusters must not share one");
+        List<String> commands = new ArrayList<>();
+        if (NacosTables.knows(s.to())) {
+            commands.add(
+                    "catamaran schema apply --url JDBC_URL --to "
+                            + s.to()
+                            + " --create      # creates the tables in an empty MySQL database");
+        } else {
+            commands.add("# create the tables with the SQL file in conf/ of " + s.to());
         }
+        commands.add("# install " + s.to() + " on new addresses and start all its nodes");
         return new Hop(
                 "start an empty cluster of " + s.to(),
                 s.to(),
                 s.to(),
                 "nothing of the old cluster is touched, so the way back is to do nothing",
                 checks,
-                List.of("# install " + s.to() + " on new addresses and start all its nodes"),
+                commands,
                 (long) s.nodes() * Releases.replaceSeconds(s.to(), s.to()),
                 false);
     }

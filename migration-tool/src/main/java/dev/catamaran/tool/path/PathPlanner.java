@@ -94,6 +94,11 @@ public final class PathPlanner {
         return Changes.between(s, s.to());
     }
 
+    /** The commands that prepare an external database for the wanted version. */
+    public static List<String> schemaCommands(Situation s) {
+        return Changes.schemaCommands(s, s.to());
+    }
+
     /** Versions to pass, the first and the last included. */
     static List<MemberVersion> waypoints(Situation s) {
         List<MemberVersion> versions = new ArrayList<>();

@@ -212,6 +212,8 @@ final class Stops {
                         + " one mixes 1.x and 2.x writers of the group nacos_config, whose SQL"
                         + " differs (the column encrypted_data_key is new in 2.1), and servers of"
                         + " 2.2.3 do not start on an empty configuration table",
-                "move the configuration to an external database first, or take the parallel way");
+                "take the parallel way; or stop the servers and move the configuration to MySQL"
+                        + " first: "
+                        + Changes.IMPORT_DERBY);
     }
 }

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,10 +104,12 @@ class PlanCommandTest {
     @CsvSource({"1.3.2, 2.5.1, embedded", "1.4.2, 3.0.3, external", "2.0.4, 2.5.x, unknown"})
     void everyCommandOfAPlanParses(String from, String to, String storage) {
         run("plan", "--from", from, "--to", to, "--storage", storage, "--json");
+        JsonNode plan = JsonMapper.shared().readTree(out.toString());
         List<String> commands =
-                JsonMapper.shared().readTree(out.toString()).findValues("commands").stream()
-                        .flatMap(JsonNode::valueStream)
-                        .map(JsonNode::asString)
+                Stream.concat(
+                                plan.findValues("commands").stream().flatMap(JsonNode::valueStream),
+                                plan.findValues("instead").stream())
+                        .map(text -> text.asString().replaceFirst("^.*?: catamaran ", "catamaran "))
                         .filter(command -> command.startsWith("catamaran "))
                         .distinct()
                         .toList();

@@ -351,6 +351,13 @@ class ExamineTest {
             assertThat(planned(server, "2.2.3")).contains("planned-hop-jump-over-2.2");
             assertThat(planned(server, "2.1.2"))
                     .contains("planned-hop-upgrade-switch-off", "planned-preconditions");
+            assertThat(
+                            Explain.examine(
+                                            at(server),
+                                            VersionRange.parse("2.5"),
+                                            ClusterAccess.ANONYMOUS)
+                                    .text())
+                    .contains("catamaran schema apply --home HOME --to 2.5.1");
             assertThat(planned(server, "1.4.2")).containsExactly("logins-off");
         }
     }

@@ -135,6 +135,19 @@ class PathPlannerTest {
     }
 
     @Test
+    void extendsTheDatabaseByACommandAtEachHopThatNeedsIt() {
+        assertThat(way(situation("2.0.4", "3.1.0"), Kind.ROLLING).hops())
+                .flatExtracting(Hop::commands)
+                .filteredOn(command -> command.startsWith("catamaran schema apply"))
+                .extracting(command -> command.replaceAll(" +#.*", ""))
+                .containsExactly(
+                        "catamaran schema apply --home HOME --to 2.2.3",
+                        "catamaran schema apply --home HOME --to 2.5.1");
+        assertThat(way(situation("1.4.2", "2.5.1"), Kind.PARALLEL).hops().get(0).commands().get(0))
+                .contains("schema apply --url JDBC_URL --to 2.5.1 --create");
+    }
+
+    @Test
     void knowsThatLate14WritesANewerRocksDbThanEvery20Reads() {
         assertThat(ids(way(situation("1.4.6", "2.0.4"), Kind.ROLLING)))
                 .containsExactly("rocksdb-downgrade");
@@ -199,6 +212,8 @@ class PathPlannerTest {
                 new Situation(v("1.4.2"), v("2.2.3"), 3, Storage.EMBEDDED, OptionalLong.empty());
 
         assertThat(ids(way(embedded, Kind.ROLLING))).containsExactly("embedded-storage");
+        assertThat(way(embedded, Kind.ROLLING).stops().get(0).instead())
+                .contains("catamaran schema import-derby");
         assertThat(way(situation("1.4.2", "2.2.3"), Kind.ROLLING).risks())
                 .anyMatch(risk -> risk.contains("--storage"));
     }
