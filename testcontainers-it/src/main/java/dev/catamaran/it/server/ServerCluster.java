@@ -45,6 +45,7 @@ public final class ServerCluster implements AutoCloseable {
         List<String> members = new ArrayList<>(plan.isStandalone() ? List.of() : addresses);
         members.addAll(plan.alsoListed());
         Workspace workspace = Workspace.open();
+        KeptLogs.watch(workspace.folder());
         List<ServerNode> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Path home =

@@ -48,6 +48,7 @@ final class Workspace implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        KeptLogs.beforeRemoval(folder);
         remove(folder);
     }
 
