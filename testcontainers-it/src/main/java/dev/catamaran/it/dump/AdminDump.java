@@ -16,11 +16,18 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AdminDump {
 
     private final NacosApi api;
+    private final String namespace;
     private final List<String> groups;
 
     /** Asks for the services of these groups in the public namespace. */
     public AdminDump(NacosApi api, List<String> groups) {
+        this(api, "", groups);
+    }
+
+    /** Asks for the services of these groups in a namespace; empty means the public one. */
+    public AdminDump(NacosApi api, String namespace, List<String> groups) {
         this.api = api;
+        this.namespace = namespace;
         this.groups = List.copyOf(groups);
     }
 
@@ -84,7 +91,7 @@ public final class AdminDump {
     }
 
     private JsonNode ask(String path, Map<String, String> parameters) throws IOException {
-        NacosApi.Reply reply = api.get(path, parameters);
+        NacosApi.Reply reply = api.get(path, LiveDump.inNamespace(namespace, parameters));
         String said = api.address() + " answered " + path + " " + parameters + " with " + reply;
         if (!reply.isOk()) {
             throw new IOException(said);

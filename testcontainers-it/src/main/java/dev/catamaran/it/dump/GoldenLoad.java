@@ -171,7 +171,7 @@ public final class GoldenLoad {
                 "{\"cm\":\"c" + i + "\"}");
     }
 
-    private static void send(NacosApi api, String method, String path, Map<String, String> what)
+    static void send(NacosApi api, String method, String path, Map<String, String> what)
             throws IOException {
         List<String> answers = new ArrayList<>();
         try {

@@ -3,6 +3,7 @@ package dev.catamaran.it.dump;
 import dev.catamaran.it.server.NacosApi;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,18 @@ public final class LiveDump {
     static final int PAGE = 500;
 
     private final NacosApi api;
+    private final String namespace;
     private final List<String> groups;
 
     /** Asks for the services of these groups in the public namespace. */
     public LiveDump(NacosApi api, List<String> groups) {
+        this(api, "", groups);
+    }
+
+    /** Asks for the services of these groups in a namespace; empty means the public one. */
+    public LiveDump(NacosApi api, String namespace, List<String> groups) {
         this.api = api;
+        this.namespace = namespace;
         this.groups = List.copyOf(groups);
     }
 
@@ -74,12 +82,14 @@ public final class LiveDump {
         NacosApi.Reply reply =
                 api.get(
                         "/v1/ns/catalog/instances",
-                        Map.of(
-                                "serviceName", service,
-                                "groupName", group,
-                                "clusterName", cluster,
-                                "pageNo", "1",
-                                "pageSize", "" + PAGE));
+                        inNamespace(
+                                namespace,
+                                Map.of(
+                                        "serviceName", service,
+                                        "groupName", group,
+                                        "clusterName", cluster,
+                                        "pageNo", "1",
+                                        "pageSize", "" + PAGE)));
         if (!reply.isOk() && reply.text().contains("is not found")) {
             return JsonMapper.shared().createArrayNode();
         }
@@ -130,6 +140,14 @@ public final class LiveDump {
         }
     }
 
+    static Map<String, String> inNamespace(String namespace, Map<String, String> parameters) {
+        Map<String, String> all = new HashMap<>(parameters);
+        if (!namespace.isEmpty()) {
+            all.put("namespaceId", namespace);
+        }
+        return all;
+    }
+
     private static List<String> names(JsonNode list) throws IOException {
         if (list.size() >= PAGE) {
             throw new IOException("more than one page of services");
@@ -142,7 +160,7 @@ public final class LiveDump {
     }
 
     private JsonNode ask(String path, Map<String, String> parameters) throws IOException {
-        return json(path + " " + parameters, api.get(path, parameters));
+        return json(path + " " + parameters, api.get(path, inNamespace(namespace, parameters)));
     }
 
     private JsonNode json(String asked, NacosApi.Reply reply) throws IOException {
