@@ -128,6 +128,11 @@ final class HomeAdoption {
         if (refusal.isPresent()) {
             return refusal;
         }
+        boolean hasRecords = look.services() > 0 || look.instances() > 0;
+        if (!begun(home)
+                && HomeCheck.classify2x(home, hasRecords) instanceof HomeKind.Unusable hidden) {
+            return Optional.of(hidden.refusal());
+        }
         // once begun, the home is no longer as the real server left it
         Optional<Path> before = begun(home) ? HomeBackup.last(home) : Optional.empty();
         Path backup = before.isPresent() ? before.get() : HomeBackup.take(home);

@@ -2,16 +2,21 @@ package dev.catamaran.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.home.StackChoice;
+import dev.catamaran.registry.home.UpgradeFlag;
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.server.transition.StateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +42,8 @@ final class HomeCheck {
 
     /** A datum shows its form in its first bytes; larger files are not read whole for it. */
     private static final int LARGEST_SAMPLE = 1 << 20;
+
+    private static final Pattern ROCKSDB_VERSION = Pattern.compile("rocksdb_version=(\\d{1,4})");
 
     private final Path home;
     private final Path data;
@@ -96,46 +103,106 @@ final class HomeCheck {
         return real1x();
     }
 
-    /** A real 2.0 or 2.1 server notes whether it has left the 1.x raft; later ones never had it. */
     private HomeKind real2x() throws IOException {
         if (HomeAdoption.begun(home)) {
             return new HomeKind.Real2x(true);
         }
-        StateFile state = new StateFile(home, "");
-        StateFile.Reading said = state.read();
-        if (said instanceof StateFile.Reading.RealServer real) {
-            return new HomeKind.Real2x(real.upgraded());
-        }
-        Optional<Path> old =
-                namingFiles().stream()
-                        .filter(file -> !file.getFileName().toString().contains(SWITCH_FILE))
-                        .findFirst();
-        if (!(said instanceof StateFile.Reading.Absent)
-                && (old.isPresent() || !hasOnlyADate(state.file()))) {
-            return unusable(
-                    "this is the home of a real 2.x server, and its upgrade.state does not say"
-                            + " whether it has left the raft of 1.x",
-                    state.file(),
-                    "start the real server once more and let its cluster upgrade, or restore the"
-                            + " file");
-        }
-        return old.isEmpty()
-                ? new HomeKind.Real2x(true)
-                : unusable(
-                        "this is the home of a real 2.2 or later server, in which records of a 1.x"
-                                + " server lie unread beside those of its own",
-                        old.get(),
-                        "carry the old records over first: catamaran migrate --from HOME --to URL"
-                                + " of the running cluster");
+        // the groups cannot be opened yet; HomeAdoption decides again once it has counted them
+        return byStacks(hasLegacyRecords());
     }
 
     /**
-     * So a server leaves it that has never moved, as a 2.1 that began in 2.x (spec:
-     * upgrade-machinery 5).
+     * What a Nacos 2.x home is, once it is known whether its groups hold records.
+     *
+     * @throws IOException if it cannot be read
      */
-    private static boolean hasOnlyADate(Path state) throws IOException {
-        return Files.isRegularFile(state)
-                && Files.readString(state, StandardCharsets.ISO_8859_1).matches("#.* \\d{4}\\R");
+    static HomeKind classify2x(Path home, boolean groupsHaveRecords) throws IOException {
+        return new HomeCheck(home).byStacks(groupsHaveRecords);
+    }
+
+    private HomeKind byStacks(boolean groupsHaveRecords) throws IOException {
+        StateFile state = new StateFile(home, "");
+        StackChoice choice =
+                StackChoice.of(
+                        upgradeFlag(state),
+                        StackChoice.Server.ofRocksDb(rocksDbMajor()),
+                        hasLegacyRecords(),
+                        groupsHaveRecords);
+        Path files = naming.resolve("data");
+        String carryOver =
+                "carry the old records over first: catamaran inspect --stack legacy --export FILE"
+                        + " HOME, then catamaran migrate --from FILE --to URL of the running"
+                        + " cluster. Then, or if they are not wanted, move this folder away";
+        return switch (choice) {
+            case LEGACY -> new HomeKind.Real2x(false);
+            case JRAFT -> new HomeKind.Real2x(true);
+            case JRAFT_BESIDE_UNREAD_LEGACY ->
+                    unusable(
+                            "this is the home of a Nacos 2.2 or later server, in which records of"
+                                    + " a 1.x server lie unread beside those of its own",
+                            files,
+                            carryOver);
+            case LEGACY_HIDDEN ->
+                    unusable(
+                            "the raft groups of this Nacos 2.x home are empty, and records of a"
+                                    + " 1.x server lie unread beside them",
+                            files,
+                            carryOver);
+            case JRAFT_HIDDEN ->
+                    unusable(
+                            "this Nacos 2.x home has fallen back to its 1.x store, which is empty,"
+                                    + " while its raft groups hold records that a start would"
+                                    + " erase",
+                            state.file(),
+                            "see them with: catamaran inspect --records HOME. To keep them, let the"
+                                    + " Nacos cluster upgrade again, or write upgraded=true into"
+                                    + " this file on every member");
+            case UNKNOWN ->
+                    unusable(
+                            "this is the home of a Nacos 2.x server, and its upgrade.state does"
+                                    + " not say whether it has left the raft of 1.x; records may"
+                                    + " lie unread in either stack",
+                            state.file(),
+                            "start the Nacos server once more and let its cluster upgrade, or"
+                                    + " restore the file. If it has no such upgrade, "
+                                    + carryOver.replace("this folder", "data/naming/data"));
+        };
+    }
+
+    /** A state of Catamaran's own in a home without its marker is not to be believed. */
+    private static UpgradeFlag upgradeFlag(StateFile state) throws IOException {
+        StateFile.Reading said = state.read();
+        if (said instanceof StateFile.Reading.Absent) {
+            return UpgradeFlag.ABSENT;
+        }
+        if (!Files.isRegularFile(state.file())) {
+            return UpgradeFlag.DAMAGED;
+        }
+        byte[] file = Files.readAllBytes(state.file());
+        return SavedText.decode(file).contains("catamaran.")
+                ? UpgradeFlag.DAMAGED
+                : UpgradeFlag.of(file);
+    }
+
+    private boolean hasLegacyRecords() throws IOException {
+        return namingFiles().stream()
+                .anyMatch(file -> !file.getFileName().toString().contains(SWITCH_FILE));
+    }
+
+    /** Of the RocksDB that last opened the log of the instances; 0 if that is unknown. */
+    private int rocksDbMajor() throws IOException {
+        Path log = data.resolve("protocol/raft/naming_persistent_service_v2/log");
+        Optional<String> newest =
+                names(log).stream()
+                        .filter(name -> name.matches("OPTIONS-\\d+"))
+                        .max(Comparator.comparingInt(String::length).thenComparing(name -> name));
+        if (newest.isEmpty()) {
+            return 0;
+        }
+        Matcher version =
+                ROCKSDB_VERSION.matcher(
+                        Files.readString(log.resolve(newest.get()), StandardCharsets.ISO_8859_1));
+        return version.find() ? Integer.parseInt(version.group(1)) : 0;
     }
 
     private HomeKind marked() {
@@ -200,12 +267,11 @@ final class HomeCheck {
         if (!Files.isRegularFile(meta)) {
             return 0;
         }
-        Properties properties = new Properties();
-        try (Stream<String> lines = Files.lines(meta, StandardCharsets.UTF_8)) {
-            lines.filter(line -> line.startsWith("term="))
-                    .forEach(line -> properties.put("term", line.substring("term=".length())));
-        }
-        String text = properties.getProperty("term", "0").trim();
+        String text =
+                SavedText.lines(Files.readAllBytes(meta)).stream()
+                        .filter(line -> line.startsWith("term="))
+                        .reduce("term=0", (earlier, later) -> later)
+                        .substring("term=".length());
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
@@ -215,7 +281,7 @@ final class HomeCheck {
         }
         for (Path file : records) {
             if (Files.size(file) > 0 && Files.size(file) <= LARGEST_SAMPLE) {
-                String text = Files.readString(file, StandardCharsets.UTF_8);
+                String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 return text.contains("\"value\":\"")
                         ? "0.8-0.9 (values as text)"
                         : "1.0-1.4 (typed values)";
@@ -229,7 +295,7 @@ final class HomeCheck {
         if (!Files.isDirectory(root)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.walk(root, NAMING_DEPTH, new FileVisitOption[0])) {
+        try (Stream<Path> files = Files.walk(root, NAMING_DEPTH, FileVisitOption.FOLLOW_LINKS)) {
             return files.filter(Files::isRegularFile)
                     .filter(file -> file.getFileName().toString().startsWith(NAMING_FILES))
                     .sorted()

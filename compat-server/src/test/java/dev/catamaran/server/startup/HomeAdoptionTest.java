@@ -227,6 +227,23 @@ class HomeAdoptionTest {
         ready.lock().close();
     }
 
+    @Test
+    void anEmptyStoreOf1xIsNotAdoptedBesideGroupsWithRecords() throws IOException {
+        unpack("2.0.3-node1.zip");
+        Files.writeString(home.resolve("data/upgrade.state"), "upgraded=false\n");
+        HomeBackup.remove(home.resolve("data/naming"));
+
+        assertThat(refused(MEMBERS).what()).contains("records that a start would erase");
+    }
+
+    @Test
+    void aLaterServerIgnoresTheFlagThat20LeftInItsHome() throws IOException {
+        unpack("2.4.1-node1.zip");
+        Files.writeString(home.resolve("data/upgrade.state"), "upgraded=false\n");
+
+        assertThat(HomeCheck.classify(home)).isEqualTo(new HomeKind.Real2x(true));
+    }
+
     private void unpack(String name) throws IOException {
         try (InputStream in = Files.newInputStream(ZIPS.resolve(name));
                 ZipInputStream zip = new ZipInputStream(in)) {

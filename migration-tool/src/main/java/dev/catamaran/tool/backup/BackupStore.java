@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.TreeManifest;
+import dev.catamaran.tool.home.TypedPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class BackupStore {
 
     /** The store in a folder, which need not exist yet. */
     public BackupStore(Path root) {
-        this.root = requireNonNull(root, "root is null").toAbsolutePath().normalize();
+        this.root = TypedPath.real(requireNonNull(root, "root is null"));
     }
 
     /** Where it is. */

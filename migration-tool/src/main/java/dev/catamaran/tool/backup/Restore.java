@@ -6,6 +6,7 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.FileOwner;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.TreeManifest;
+import dev.catamaran.tool.home.TypedPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -67,7 +68,7 @@ public final class Restore {
      *     it was
      */
     public static List<String> run(BackupStore store, Backup backup, Path home) throws IOException {
-        Path place = home.toAbsolutePath().normalize();
+        Path place = TypedPath.real(home);
         Path parent = requireNonNull(place.getParent(), "home has no folder round it");
         DurableFiles.folder(parent);
         Path beside = parent.resolve("." + place.getFileName() + ".catamaran-restore");

@@ -5,6 +5,7 @@ import dev.catamaran.tool.backup.BackupRun;
 import dev.catamaran.tool.backup.BackupStore;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.TreeManifest;
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ final class BackupCommand implements Callable<Integer> {
     private int take(Replies replies, BackupOrder order) throws IOException {
         HomeLayout layout = HomeLayout.of(order.home());
         Path store = order.to();
-        if (store.toAbsolutePath().normalize().startsWith(layout.data())) {
+        if (TypedPath.real(store).startsWith(layout.data())) {
             return replies.refused(
                     List.of(
                             Finding.refuses(

@@ -88,8 +88,8 @@ final class InspectCommand implements Callable<Integer> {
             names = "--stack",
             paramLabel = "STACK",
             description =
-                    "Whose records to print or export: legacy or jraft; default is the one the"
-                            + " server answers from.")
+                    "Whose records to print or export: legacy or jraft; default is the one that"
+                            + " holds the home's records.")
     private StackRecords.@Nullable Stack stack;
 
     @Option(
@@ -131,7 +131,7 @@ final class InspectCommand implements Callable<Integer> {
                     continue;
                 }
                 HomeInspection inspection = ((HomeInspector.Answer.Inspected) answer).inspection();
-                sound &= inspection.isSound();
+                sound &= stack == null ? inspection.isSound() : inspection.isUndamaged();
                 all.add(InspectionJson.of(inspection));
                 show(out, InspectionText.of(inspection));
                 if (records) {
@@ -214,9 +214,13 @@ final class InspectCommand implements Callable<Integer> {
         HomeRecords home = inspection.records();
         Optional<StackRecords> wanted = wanted(home);
         if (wanted.isEmpty()) {
-            return Optional.of("There are no records of this stack in " + home.home() + ".");
+            return Optional.of(
+                    home.otherStack()
+                            .filter(finding -> stack == null)
+                            .map(HomeFinding::text)
+                            .orElse("There are no records of this stack in " + home.home() + "."));
         }
-        if (!home.isComplete() && !evenIncomplete) {
+        if (!home.isReadable() && !evenIncomplete) {
             String reasons =
                     String.join(
                             "\n  ",

@@ -15,10 +15,9 @@ final class LocalAddresses {
 
     private LocalAddresses() {}
 
-    /** IPv4 addresses; IPv6 ones, in brackets, only where there is no IPv4. */
+    /** IPv4 addresses, and IPv6 ones in brackets. */
     static SortedSet<String> all() throws IOException {
-        SortedSet<String> four = new TreeSet<>();
-        SortedSet<String> six = new TreeSet<>();
+        SortedSet<String> all = new TreeSet<>();
         for (NetworkInterface one : Collections.list(NetworkInterface.getNetworkInterfaces())) {
             if (!one.isUp() || one.isLoopback()) {
                 continue;
@@ -28,15 +27,15 @@ final class LocalAddresses {
                     continue;
                 }
                 if (address instanceof Inet4Address) {
-                    four.add(address.getHostAddress());
+                    all.add(address.getHostAddress());
                 } else if (address instanceof Inet6Address) {
                     String text = address.getHostAddress();
                     int zone = text.indexOf('%');
-                    six.add("[" + (zone < 0 ? text : text.substring(0, zone)) + "]");
+                    all.add("[" + (zone < 0 ? text : text.substring(0, zone)) + "]");
                 }
             }
         }
-        return four.isEmpty() ? six : four;
+        return all;
     }
 
     static Optional<String> name() {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class OutFile {
      * @throws IOException if what is there cannot be read
      */
     static Optional<Finding> refusal(Path out, boolean force, Ours ours) throws IOException {
-        Path folder = out.toAbsolutePath().normalize().getParent();
+        Path folder = TypedPath.real(out).getParent();
         if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(out)) {
             return Optional.of(
                     Finding.refuses(

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.RebuildPlan;
 import dev.catamaran.tool.rebuild.disk.GroupWork;
@@ -38,7 +39,9 @@ import picocli.CommandLine.Spec;
             "Example:",
             "  catamaran rebuild apply plan.json",
             "and with one home per machine, on each:",
-            "  catamaran rebuild apply plan.json /home/nacos"
+            "  catamaran rebuild apply plan.json /home/nacos",
+            "and with a copy of the source home, for shrink, grow and clone:",
+            "  catamaran rebuild apply plan.json /mnt/new --source /mnt/n1=/tmp/n1"
         })
 final class RebuildApplyCommand implements Callable<Integer> {
 
@@ -48,10 +51,12 @@ final class RebuildApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--source",
-            paramLabel = "PATH-IN-PLAN=HERE",
+            paramLabel = "ORIGINAL=COPY",
             description =
-                    "With shrink, grow and clone: where a copy of the home lies from which this one"
-                            + " is made, if not at the path of the plan.")
+                    "For plans of the modes shrink, grow and clone, which make every new home from"
+                            + " one source home. If that home is on another machine, copy it to"
+                            + " this one. ORIGINAL is its path as the plan shows it, COPY the"
+                            + " folder here.")
     private List<String> sources = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Check everything, change nothing.")
@@ -108,13 +113,16 @@ final class RebuildApplyCommand implements Callable<Integer> {
         Map<String, Path> from = new HashMap<>();
         for (String text : sources) {
             int sign = text.lastIndexOf('=');
-            Path here = Path.of(text.substring(sign + 1));
+            Path here = TypedPath.of(text.substring(sign + 1));
             if (sign < 1 || !Files.isDirectory(here)) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--source " + text + " is not PATH-IN-PLAN=FOLDER-HERE");
+                        "--source "
+                                + text
+                                + " is not ORIGINAL=COPY, where COPY is a folder on this machine");
             }
-            from.put(text.substring(0, sign), here.toAbsolutePath().normalize());
+            // the original lies on another machine, so only its spelling can be evened out
+            from.put(Path.of(text.substring(0, sign)).normalize().toString(), TypedPath.real(here));
         }
         return from;
     }

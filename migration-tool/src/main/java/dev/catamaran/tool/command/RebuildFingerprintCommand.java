@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.HomeFacts;
 import dev.catamaran.tool.rebuild.disk.PlanFile;
@@ -72,6 +73,6 @@ final class RebuildFingerprintCommand implements Callable<Integer> {
     /** Not that of another home: then a member would be missing from the plan. */
     private boolean isOfThisHome(Path file) throws IOException {
         return PlanFile.readFingerprint(file) instanceof PlanFile.Reading.Read<HomeFacts> read
-                && read.value().home().equals(home.toAbsolutePath().normalize().toString());
+                && TypedPath.real(Path.of(read.value().home())).equals(TypedPath.real(home));
     }
 }

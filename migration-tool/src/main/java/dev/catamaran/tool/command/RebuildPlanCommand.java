@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.rebuild.AddressMap;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.HomeFacts;
@@ -41,9 +42,16 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks the homes of all members together and writes a plan. Changes nothing.",
             "",
-            "Modes: rename (all members are there), survivors (some are lost for ever, the others"
-                    + " elect alone), shrink, grow and clone (the voters change: the best store"
-                    + " becomes the store of every member)."
+            "A home is the folder of one Nacos server that holds data/ and conf/. Choose --mode by"
+                    + " what has happened to the cluster:",
+            "  rename     All homes are there; addresses change. Needs --map.",
+            "  survivors  Some homes are lost for good. The others stay a cluster of",
+            "             the same size and elect without them. Needs --lost.",
+            "  shrink     The cluster gets fewer members, all of them old ones.",
+            "  grow       All old members stay, and new ones are added.",
+            "  clone      Any other set of members is made from the homes that are left.",
+            "Shrink, grow and clone need --members and --target: they copy the home with the"
+                    + " newest log to every member."
         },
         footer = {
             "",
@@ -265,7 +273,7 @@ final class RebuildPlanCommand implements Callable<Integer> {
             if (member.isEmpty() || text.length() == sign + 1) {
                 throw wrong("--target " + text + " is not MEMBER=HOME");
             }
-            Path home = Path.of(text.substring(sign + 1)).toAbsolutePath().normalize();
+            Path home = TypedPath.real(TypedPath.of(text.substring(sign + 1)));
             if (Files.exists(home) && !Files.isDirectory(home)) {
                 throw wrong("--target " + text + " is no folder");
             }

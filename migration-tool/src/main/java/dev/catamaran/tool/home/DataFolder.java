@@ -2,14 +2,13 @@ package dev.catamaran.tool.home;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.home.UpgradeFlag;
+import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.jraftdisk.GroupFolder;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
@@ -59,16 +58,13 @@ record DataFolder(Path path) {
     }
 
     /**
-     * What {@code upgrade.state} says: whether a 2.0 or 2.1 server took its 2.x groups for the
-     * truth. Before it has decided for the first time, the file is there and says nothing.
+     * What {@code upgrade.state} says.
      *
      * @throws IOException if it is there and cannot be read
      */
-    Optional<Boolean> upgraded() throws IOException {
+    UpgradeFlag upgradeFlag() throws IOException {
         Path file = path.resolve("upgrade.state");
-        return Files.isRegularFile(file)
-                ? Optional.of(Boolean.parseBoolean(setting(file, "upgraded").orElse("")))
-                : Optional.empty();
+        return Files.exists(file) ? UpgradeFlag.of(bytes(file)) : UpgradeFlag.ABSENT;
     }
 
     /**
@@ -87,15 +83,17 @@ record DataFolder(Path path) {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        if (Files.size(file) > MAX_SETTINGS_BYTES) {
-            throw new IOException(file + " is too large to be a server's");
-        }
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-            properties.load(reader);
+        try {
+            return Optional.ofNullable(NacosProperties.parse(bytes(file)).get(key));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is no properties file", e);
         }
-        return Optional.ofNullable(properties.getProperty(key)).map(String::trim);
+    }
+
+    private static byte[] bytes(Path file) throws IOException {
+        if (Files.size(file) > MAX_SETTINGS_BYTES) {
+            throw new IOException(file + " is too large to be a server's");
+        }
+        return Files.readAllBytes(file);
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.home;
 
 import dev.catamaran.registry.decode.DecodeException;
 import dev.catamaran.registry.v2.LogEntries;
+import dev.catamaran.registry.v2.PayloadNames;
 import dev.catamaran.registry.v2.SnapshotBodies;
 import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.jraftdisk.LogEntry;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
 final class EntryReplay implements Consumer<LogEntry> {
 
     /** More findings than this of one group say nothing new. */
-    private static final int MAX_FINDINGS = 5;
+    private static final int MAX_FINDINGS = 100;
 
     /** How entries begin since 2.1, and in 1.4 since 1.4.4. */
     private static final byte MARK = 0x38;
@@ -63,9 +64,12 @@ final class EntryReplay implements Consumer<LogEntry> {
             if (Files.size(archive) > SnapshotBodies.MAX_BYTES) {
                 throw new DecodeException("is larger than any that can be read", "snapshot");
             }
-            replay.load(
-                    Files.readAllBytes(archive),
-                    GroupFolder.fileMeta(snapshot, replay.snapshotFile()));
+            String fileMeta = GroupFolder.fileMeta(snapshot, replay.snapshotFile());
+            for (String unreadable : replay.load(Files.readAllBytes(archive), fileMeta)) {
+                unread++;
+                findings.add(
+                        bad("a record of the snapshot cannot be read: " + unreadable, archive));
+            }
         } catch (DecodeException e) {
             unread++;
             findings.add(bad("the snapshot cannot be read: " + e.refusal(), archive));
@@ -88,19 +92,35 @@ final class EntryReplay implements Consumer<LogEntry> {
         if (entry.type() != LogEntry.Type.DATA || entry.index() <= from) {
             return;
         }
+        byte[] payload = {};
         try {
             byte[] data = entry.data();
             if (LogEntries.decode(data).orThrow() instanceof LogEntries.Write write) {
+                payload = write.request().getData().toByteArray();
                 replay.apply(write.request());
                 writes++;
                 marked += data[0] == MARK ? 1 : 0;
             }
         } catch (DecodeException e) {
             unread++;
-            if (unread <= MAX_FINDINGS) {
+            if (unread == MAX_FINDINGS + 1) {
                 findings.add(
                         bad(
-                                "an entry holds what no server of this kind writes: " + e.refusal(),
+                                "more entries cannot be read and are not listed",
+                                group.name() + " from index " + entry.index()));
+            } else if (unread <= MAX_FINDINGS) {
+                findings.add(
+                        bad(
+                                PayloadNames.of(payload)
+                                                .map(
+                                                        name ->
+                                                                "a write of "
+                                                                        + name
+                                                                        + " cannot be read: ")
+                                                .orElse(
+                                                        "an entry holds what no server of this kind"
+                                                                + " writes: ")
+                                        + e.refusal(),
                                 group.name() + " index " + entry.index()));
             }
         }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.home;
 
 import com.alibaba.nacos.consistency.entity.WriteRequest;
+import java.util.List;
 
 /**
  * The state that one group's snapshot and entries amount to. Applies what real state machines apply
@@ -20,8 +21,9 @@ interface GroupReplay {
      *
      * @param archive content of {@link #snapshotFile}
      * @param fileMeta what the snapshot's list of files says of it: its checksum
+     * @return each record that cannot be read and is left out, with what is wrong with it
      */
-    void load(byte[] archive, String fileMeta);
+    List<String> load(byte[] archive, String fileMeta);
 
     /** Applies a committed or last write. */
     void apply(WriteRequest request);

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.home;
 
-import dev.catamaran.registry.decode.DecodeException;
+import dev.catamaran.registry.decode.PlainText;
+import dev.catamaran.registry.home.StackChoice;
+import dev.catamaran.registry.home.UpgradeFlag;
 import dev.catamaran.registry.v1.BatchRequests;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.StoredDatums;
@@ -51,27 +53,38 @@ final class HomeInspecting {
     HomeInspection run(Path scratch) throws IOException {
         readGroups(scratch);
         findings.addAll(files.findings());
-        Optional<Boolean> upgraded = setting(data::upgraded).flatMap(value -> value);
+        UpgradeFlag flag = setting(data::upgradeFlag).orElse(UpgradeFlag.DAMAGED);
+        if (flag == UpgradeFlag.DAMAGED) {
+            findings.add(
+                    HomeFinding.note(
+                            "upgrade.state is no properties file of a server",
+                            data.path().resolve("upgrade.state"),
+                            "Restore it from another member."));
+        }
         long term = setting(data::legacyTerm).orElse(0L);
-        HomeRecords.VersionGuess version =
+        VersionGuesser guesser =
                 new VersionGuesser(
-                                stores,
-                                secondGeneration().anyMatch(one -> one.writes() > 0),
-                                secondGeneration().anyMatch(EntryReplay::isMarked),
-                                upgraded.isPresent())
-                        .guess(files, data.isOurs());
+                        stores,
+                        secondGeneration().anyMatch(one -> one.writes() > 0),
+                        secondGeneration().anyMatch(EntryReplay::isMarked),
+                        flag != UpgradeFlag.ABSENT);
+        HomeRecords.VersionGuess version = guesser.guess(files, term, data.isOurs());
         Optional<StackRecords> legacy = legacy(term);
         Optional<StackRecords> jraft = jraft();
-        Optional<StackRecords.Stack> primary = primary(legacy, jraft, upgraded);
-        noteUnreadRecords(legacy, jraft, primary);
+        StackChoice.Server server = data.isOurs() ? StackChoice.Server.ANY : guesser.server();
+        ChosenStack chosen = ChosenStack.of(home, flag, server, legacy, jraft);
+        chosen.finding().ifPresent(findings::add);
         return new HomeInspection(
                 data.path(),
                 use,
                 stores,
                 new HomeInspection.FileFacts(files.count(), term),
-                upgraded,
+                flag == UpgradeFlag.UPGRADED || flag == UpgradeFlag.DOWNGRADED
+                        ? Optional.of(flag == UpgradeFlag.UPGRADED)
+                        : Optional.empty(),
                 data.hasEmbeddedDatabase(),
-                new HomeRecords(home, version, legacy, jraft, primary, findings));
+                new HomeRecords(
+                        home, version, legacy, jraft, chosen.stack(), findings, chosen.finding()));
     }
 
     /** A 1.4 may have written the entries of the key-value group, whoever runs here now. */
@@ -181,13 +194,11 @@ final class HomeInspecting {
         }
         LegacyTable table = new LegacyTable();
         for (LegacyDatum datum : replays.keyValues().datums().values()) {
-            try {
-                table.add(datum);
-            } catch (DecodeException e) {
+            for (String unreadable : table.addReadable(datum)) {
                 findings.add(
                         HomeFinding.blocking(
-                                "a record of the 1.x store cannot be read: " + e.refusal(),
-                                datum.key(),
+                                "a record of the 1.x store cannot be read: " + unreadable,
+                                PlainText.of(datum.key()),
                                 "Take it from another member, or remove it there."));
             }
         }
@@ -244,43 +255,5 @@ final class HomeInspecting {
                                 Optional.ofNullable(entries.get(facts.group())).stream()
                                         .map(entry -> entry.progress(facts)))
                 .toList();
-    }
-
-    /**
-     * A server with 2.x groups answers from these, unless it is a 2.0 or 2.1 that has not yet
-     * moved; without its note of that, the stack that has records (spec: jraft-groups 6.7).
-     */
-    private static Optional<StackRecords.Stack> primary(
-            Optional<StackRecords> legacy,
-            Optional<StackRecords> jraft,
-            Optional<Boolean> upgraded) {
-        if (jraft.isEmpty()) {
-            return legacy.map(StackRecords::stack);
-        }
-        if (upgraded.isPresent()) {
-            return Optional.of(
-                    upgraded.get() || legacy.isEmpty()
-                            ? StackRecords.Stack.JRAFT
-                            : StackRecords.Stack.LEGACY);
-        }
-        return Optional.of(StackRecords.Stack.JRAFT);
-    }
-
-    /** Who went from 1.4 to 2.2 or later at once has the old records here, unread. */
-    private void noteUnreadRecords(
-            Optional<StackRecords> legacy,
-            Optional<StackRecords> jraft,
-            Optional<StackRecords.Stack> primary) {
-        int old = legacy.map(stack -> stack.records().table().recordCount()).orElse(0);
-        int now = jraft.map(stack -> stack.records().table().recordCount()).orElse(0);
-        if (primary.equals(Optional.of(StackRecords.Stack.JRAFT)) && old > 0 && now == 0) {
-            findings.add(
-                    HomeFinding.note(
-                            old
-                                    + " records of the 1.x store lie here, and the server does not"
-                                    + " read them: it answers from its 2.x groups, which are empty",
-                            data.naming(),
-                            "Carry them over: catamaran migrate --from " + home + " --to URL"));
-        }
     }
 }

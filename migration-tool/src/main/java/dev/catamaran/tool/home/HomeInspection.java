@@ -56,6 +56,11 @@ public record HomeInspection(
 
     /** Whether nothing is wrong: no damage, and the records are all there. */
     public boolean isSound() {
-        return records.isComplete() && stores.stream().allMatch(StoreFacts::isWhole);
+        return records.isComplete() && isUndamaged();
+    }
+
+    /** Whether everything could be read, whichever stack holds the records. */
+    public boolean isUndamaged() {
+        return records.isReadable() && stores.stream().allMatch(StoreFacts::isWhole);
     }
 }

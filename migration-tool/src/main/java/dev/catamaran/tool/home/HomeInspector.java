@@ -87,7 +87,7 @@ public final class HomeInspector implements Closeable {
                     home,
                     "Run this as the user of the server, or as root.");
         }
-        Optional<DataFolder> data = DataFolder.of(home);
+        Optional<DataFolder> data = DataFolder.of(TypedPath.real(home));
         if (data.isEmpty()) {
             return noHome(
                     "not the home of a server: it has neither data/naming nor data/protocol",

@@ -32,7 +32,7 @@ public final class HomeLayout {
      * @throws IOException if links in its path lead nowhere
      */
     public static HomeLayout of(Path home) throws IOException {
-        Path absolute = requireNonNull(home, "home is null").toAbsolutePath().normalize();
+        Path absolute = TypedPath.real(requireNonNull(home, "home is null"));
         Path data = absolute.resolve("data");
         return new HomeLayout(absolute, Files.exists(data) ? data.toRealPath() : data);
     }

@@ -5,18 +5,16 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
 import java.io.IOException;
-import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Reads the persistent records from the files of stopped 1.x homes (spec: legacy-raft 5). */
 public final class HomeReader {
@@ -27,14 +25,13 @@ public final class HomeReader {
     /** What every 2.x server has and no 1.x server. */
     private static final String GROUP_OF_2X = "naming_service_metadata";
 
-    private static final String FILE_PREFIX = "com.alibaba.nacos.naming";
     private static final String DATUM_SUFFIX = ".datum";
-
-    /** Namespaces are one folder deep. */
-    private static final int DEPTH = 2;
 
     /** No 1.x server reads a key-value file larger than it can post to its peers. */
     private static final long MAX_FILE_BYTES = 64L << 20;
+
+    private static final String UNREADABLE_ADVICE =
+            "Restore the file, or take it away. " + HomeRecords.PARTIAL_EXPORT_ADVICE;
 
     private final SortedMap<String, LegacyDatum> newest = new TreeMap<>();
 
@@ -79,10 +76,10 @@ public final class HomeReader {
                     "For what a 1.x server left in it, name a copy of the home without"
                             + " data/protocol.");
         }
-        List<Path> files = files(naming.resolve("data"));
+        List<Path> files = LegacyFiles.list(naming.resolve("data"));
         Optional<Path> suffixed =
                 files.stream().filter(file -> file.toString().endsWith(DATUM_SUFFIX)).findFirst();
-        if (suffixed.isPresent() || (files.isEmpty() && term(naming) > 0)) {
+        if (suffixed.isPresent() || (files.isEmpty() && data.get().legacyTerm() > 0)) {
             return lossy(suffixed.orElse(naming.resolve("meta.properties")));
         }
         for (Path file : files) {
@@ -122,7 +119,12 @@ public final class HomeReader {
         if (Files.size(file) > MAX_FILE_BYTES) {
             return refused("larger than any 1.x record", file, "Move the file away if foreign.");
         }
-        String text = Files.readString(file, StandardCharsets.UTF_8);
+        String text;
+        try {
+            text = Files.readString(file, StandardCharsets.UTF_8);
+        } catch (CharacterCodingException e) {
+            return refused("not a 1.x record: not UTF-8 text", file, UNREADABLE_ADVICE);
+        }
         if (text.isBlank()) {
             empty.putIfAbsent(name, file);
             return Optional.empty();
@@ -142,8 +144,7 @@ public final class HomeReader {
                         file,
                         LegacyFiles.ILLEGAL_NAME_ADVICE);
             }
-            return refused(
-                    "not a 1.x record: " + e.refusal(), file, "Restore the file, or take it away.");
+            return refused("not a 1.x record: " + e.refusal(), file, UNREADABLE_ADVICE);
         }
     }
 
@@ -151,31 +152,6 @@ public final class HomeReader {
         LegacyTable table = new LegacyTable();
         newest.values().forEach(table::add);
         return table.table();
-    }
-
-    private static List<Path> files(Path root) throws IOException {
-        if (!Files.isDirectory(root)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(root, DEPTH)) {
-            return files.filter(Files::isRegularFile)
-                    .filter(file -> file.getFileName().toString().startsWith(FILE_PREFIX))
-                    .sorted()
-                    .toList();
-        }
-    }
-
-    private static long term(Path naming) throws IOException {
-        Path file = naming.resolve("meta.properties");
-        if (!Files.isRegularFile(file)) {
-            return 0;
-        }
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
-        }
-        String term = properties.getProperty("term", "0").trim();
-        return term.matches("\\d{1,18}") ? Long.parseLong(term) : 0;
     }
 
     private static Optional<HomeContents.Refused> refused(String what, Path where, String todo) {

@@ -14,9 +14,10 @@ import java.util.Optional;
  * @param version which server wrote it, as far as its files tell
  * @param legacy records of the 1.x store: its files, and the entries of 1.4's own group
  * @param jraft records of the 2.x groups; empty if the home has none of them
- * @param primary which of the two a server of that version answers from; empty if neither is there
- *     or the files do not tell
+ * @param primary which of the two holds the home's records; empty if neither is there or the files
+ *     do not tell
  * @param findings what stands in the way of trusting the records, or is worth knowing
+ * @param otherStack the one of the findings that says why the choice of the primary is not plain
  */
 public record HomeRecords(
         Path home,
@@ -24,7 +25,13 @@ public record HomeRecords(
         Optional<StackRecords> legacy,
         Optional<StackRecords> jraft,
         Optional<StackRecords.Stack> primary,
-        List<HomeFinding> findings) {
+        List<HomeFinding> findings,
+        Optional<HomeFinding> otherStack) {
+
+    /** How to get at the neighbours of a record that cannot be read. */
+    public static final String PARTIAL_EXPORT_ADVICE =
+            "To name all unreadable records and export the others: catamaran inspect --export FILE"
+                    + " --even-incomplete HOME";
 
     public HomeRecords {
         requireNonNull(home, "home is null");
@@ -35,7 +42,7 @@ public record HomeRecords(
         findings = List.copyOf(findings);
     }
 
-    /** The records a server of that version would answer. */
+    /** The records of the primary stack. */
     public Optional<StackRecords> answered() {
         return primary.flatMap(this::of);
     }
@@ -50,7 +57,12 @@ public record HomeRecords(
 
     /** Whether the records may be taken for all that the home's server knew. */
     public boolean isComplete() {
-        return primary.isPresent() && findings.stream().noneMatch(HomeFinding::blocks);
+        return primary.isPresent() && isReadable();
+    }
+
+    /** Whether everything in both stacks could be read. */
+    public boolean isReadable() {
+        return findings.stream().noneMatch(HomeFinding::blocks);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.StoredDatums;
 import dev.catamaran.registry.v2.SnapshotArchive;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -47,7 +48,7 @@ final class KeyValueReplay implements GroupReplay {
     }
 
     @Override
-    public void load(byte[] archive, String fileMeta) {
+    public List<String> load(byte[] archive, String fileMeta) {
         Map<String, String> texts = new TreeMap<>();
         SnapshotArchive.KEY_VALUES
                 .unpackFiles(archive, fileMeta)
@@ -58,7 +59,9 @@ final class KeyValueReplay implements GroupReplay {
         // what a power cut left of a file: real servers pass it over, and the home's own files are
         // compared with the group
         texts.values().removeIf(String::isEmpty);
-        StoredDatums stored = StoredDatums.read(texts).orThrow();
+        List<String> unreadable = new ArrayList<>();
+        StoredDatums stored =
+                LegacyFiles.readable(texts, (name, refusal) -> unreadable.add(refusal.toString()));
         Map<String, LegacyDatum> loaded = stored.datums();
         if (!loaded.isEmpty() || !stored.illegal().isEmpty()) {
             // an empty archive means "keep the files", as on real servers
@@ -68,6 +71,7 @@ final class KeyValueReplay implements GroupReplay {
             stored.illegal().forEach(this::addIllegal);
             fromSnapshot = true;
         }
+        return unreadable;
     }
 
     @Override

@@ -3,12 +3,14 @@ package dev.catamaran.tool.home;
 import dev.catamaran.registry.convert.LossRule;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.decode.PlainText;
+import dev.catamaran.registry.decode.Refusal;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.StoredDatums;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The record files of the 1.x store, of all its versions (spec: legacy-raft 5). */
@@ -77,23 +80,29 @@ final class LegacyFiles {
                 bad(file, "not UTF-8 text");
             }
         }
-        Decoded<StoredDatums> all = StoredDatums.read(texts);
-        if (all instanceof Decoded.Ok<StoredDatums> ok) {
-            take(ok.decoded(), root);
-            return;
+        take(
+                readable(
+                        texts,
+                        (name, refusal) -> bad(root.resolve(name), "not a 1.x record: " + refusal)),
+                root);
+    }
+
+    /** Reads files by name. One that is no record is reported and does not hide the others. */
+    static StoredDatums readable(Map<String, String> texts, BiConsumer<String, Refusal> bad) {
+        if (StoredDatums.read(texts) instanceof Decoded.Ok<StoredDatums> all) {
+            return all.decoded();
         }
-        // find those that are no records, so that one does not hide the others
         Map<String, String> good = new TreeMap<>();
         texts.forEach(
                 (name, text) -> {
                     Decoded<StoredDatums> one = StoredDatums.read(Map.of(name, text));
                     if (one instanceof Decoded.Refused<StoredDatums> refused) {
-                        bad(root.resolve(name), "not a 1.x record: " + refused.refusal());
+                        bad.accept(name, refused.refusal());
                     } else {
                         good.put(name, text);
                     }
                 });
-        take(StoredDatums.read(good).orThrow(), root);
+        return StoredDatums.read(good).orThrow();
     }
 
     private void take(StoredDatums stored, Path root) {
@@ -132,7 +141,7 @@ final class LegacyFiles {
         if (!Files.isDirectory(root)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.walk(root, DEPTH)) {
+        try (Stream<Path> files = Files.walk(root, DEPTH, FileVisitOption.FOLLOW_LINKS)) {
             return files.filter(Files::isRegularFile)
                     .filter(
                             file ->

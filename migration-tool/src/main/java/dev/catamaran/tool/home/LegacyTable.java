@@ -1,5 +1,7 @@
 package dev.catamaran.tool.home;
 
+import dev.catamaran.registry.decode.DecodeException;
+import dev.catamaran.registry.decode.PlainText;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -10,6 +12,7 @@ import dev.catamaran.registry.v1.InstancesJson;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.ServiceJson;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,16 +38,42 @@ final class LegacyTable {
             ServiceEntry entry = ServiceJson.decode(service.key(), datum.value()).orThrow();
             entries.merge(service.key(), entry, (old, now) -> withInstances(now, old));
         } else if (key instanceof LegacyKey.Instances list) {
-            SortedMap<InstanceKey, InstanceRecord> instances =
-                    InstancesJson.decode(list.key(), datum.value()).orThrow();
-            entries.merge(
-                    list.key(),
-                    new ServiceEntry(
-                            ServiceRecord.ofDefaults(list.key()), new TreeMap<>(), instances),
-                    LegacyTable::withInstances);
+            addInstances(list.key(), InstancesJson.decode(list.key(), datum.value()).orThrow());
         } else {
             switches = Optional.of(datum.value());
         }
+    }
+
+    /** Adds what can be read of a datum, and returns what is wrong with the rest. */
+    List<String> addReadable(LegacyDatum datum) {
+        try {
+            if (!datum.value().isEmpty()
+                    && LegacyKey.parse(datum.key()).orThrow() instanceof LegacyKey.Instances list) {
+                InstancesJson.Salvaged read =
+                        InstancesJson.salvage(list.key(), datum.value()).orThrow();
+                addInstances(list.key(), read.instances());
+                return read.unreadable().stream().map(LegacyTable::describe).toList();
+            }
+            add(datum);
+            return List.of();
+        } catch (DecodeException e) {
+            return List.of(e.refusal().toString());
+        }
+    }
+
+    private static String describe(InstancesJson.Unreadable instance) {
+        String name =
+                instance.key()
+                        .map(key -> "instance " + PlainText.of(key.address()) + ": ")
+                        .orElse("");
+        return name + instance.refusal();
+    }
+
+    private void addInstances(ServiceKey key, SortedMap<InstanceKey, InstanceRecord> instances) {
+        entries.merge(
+                key,
+                new ServiceEntry(ServiceRecord.ofDefaults(key), new TreeMap<>(), instances),
+                LegacyTable::withInstances);
     }
 
     private static ServiceEntry withInstances(ServiceEntry service, ServiceEntry instances) {

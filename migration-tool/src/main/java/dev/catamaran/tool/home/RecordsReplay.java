@@ -2,6 +2,7 @@ package dev.catamaran.tool.home;
 
 import com.alibaba.nacos.consistency.entity.WriteRequest;
 import dev.catamaran.registry.decode.Decoded;
+import dev.catamaran.registry.decode.Refusal;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.OverrideRecord;
@@ -11,25 +12,28 @@ import dev.catamaran.registry.replay.GroupUpdates;
 import dev.catamaran.registry.replay.RecordUpdate;
 import dev.catamaran.registry.v2.InstanceAddress;
 import dev.catamaran.registry.v2.SnapshotArchive;
-import dev.catamaran.registry.v2.SnapshotBodies;
+import dev.catamaran.registry.v2.SnapshotSalvage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Holds the records of one 2.x naming group by key while {@link GroupUpdates} replays its log. */
 final class RecordsReplay<K, V> implements GroupReplay {
 
     private final SnapshotArchive snapshot;
-    private final Function<byte[], Decoded<List<V>>> decodeSnapshot;
+    private final BiFunction<byte[], Consumer<Refusal>, Decoded<List<V>>> decodeSnapshot;
     private final Function<V, K> keyOf;
     private final Function<WriteRequest, Decoded<RecordUpdate<K, V>>> decodeWrite;
     private final Map<K, V> records = new LinkedHashMap<>();
 
     private RecordsReplay(
             SnapshotArchive snapshot,
-            Function<byte[], Decoded<List<V>>> decodeSnapshot,
+            BiFunction<byte[], Consumer<Refusal>, Decoded<List<V>>> decodeSnapshot,
             Function<V, K> keyOf,
             Function<WriteRequest, Decoded<RecordUpdate<K, V>>> decodeWrite) {
         this.snapshot = snapshot;
@@ -41,7 +45,7 @@ final class RecordsReplay<K, V> implements GroupReplay {
     static RecordsReplay<InstanceAddress, InstanceRecord> instances() {
         return new RecordsReplay<>(
                 SnapshotArchive.INSTANCES,
-                SnapshotBodies::decodeInstances,
+                SnapshotSalvage::instances,
                 instance -> InstanceAddress.of(instance.key()),
                 GroupUpdates::instance);
     }
@@ -49,7 +53,7 @@ final class RecordsReplay<K, V> implements GroupReplay {
     static RecordsReplay<ServiceKey, ServiceEntry> services() {
         return new RecordsReplay<>(
                 SnapshotArchive.SERVICE_METADATA,
-                SnapshotBodies::decodeServices,
+                SnapshotSalvage::services,
                 ServiceEntry::key,
                 GroupUpdates::service);
     }
@@ -57,7 +61,7 @@ final class RecordsReplay<K, V> implements GroupReplay {
     static RecordsReplay<InstanceKey, OverrideRecord> overrides() {
         return new RecordsReplay<>(
                 SnapshotArchive.INSTANCE_METADATA,
-                SnapshotBodies::decodeOverrides,
+                SnapshotSalvage::overrides,
                 OverrideRecord::key,
                 GroupUpdates::override);
     }
@@ -73,11 +77,14 @@ final class RecordsReplay<K, V> implements GroupReplay {
     }
 
     @Override
-    public void load(byte[] archive, String fileMeta) {
+    public List<String> load(byte[] archive, String fileMeta) {
+        byte[] body = SnapshotArchive.unpack(archive, fileMeta).orThrow();
+        List<String> unreadable = new ArrayList<>();
         List<V> loaded =
-                decodeSnapshot.apply(SnapshotArchive.unpack(archive, fileMeta).orThrow()).orThrow();
+                decodeSnapshot.apply(body, refusal -> unreadable.add(refusal.toString())).orThrow();
         clear();
         loaded.forEach(record -> records.put(keyOf.apply(record), record));
+        return unreadable;
     }
 
     @Override

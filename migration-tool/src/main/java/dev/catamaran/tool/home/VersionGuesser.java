@@ -1,5 +1,6 @@
 package dev.catamaran.tool.home;
 
+import dev.catamaran.registry.home.StackChoice;
 import dev.catamaran.registry.v1.BatchRequests;
 import dev.catamaran.registry.v2.GroupPayloads;
 import dev.catamaran.tool.jraftdisk.RocksVersion;
@@ -21,6 +22,7 @@ final class VersionGuesser {
 
     private final Set<String> groups;
     private final Optional<RocksVersion> rocks;
+    private final int voters;
     private final boolean marked;
     private final boolean hasWrites;
     private final boolean hasUpgradeState;
@@ -41,14 +43,33 @@ final class VersionGuesser {
                                 Comparator.comparingInt(RocksVersion::major)
                                         .thenComparingInt(RocksVersion::minor)
                                         .thenComparing(RocksVersion::rest));
+        this.voters =
+                stores.stream()
+                        .flatMap(store -> store.configuration().stream())
+                        .mapToInt(members -> members.peers().size())
+                        .max()
+                        .orElse(0);
         this.hasWrites = hasWrites;
         this.marked = marked;
         this.hasUpgradeState = hasUpgradeState;
     }
 
-    /** A guess for a home with these 1.x files. */
-    HomeRecords.VersionGuess guess(LegacyFiles files, boolean ours) {
-        HomeRecords.VersionGuess guess = real(files);
+    /** What the choice of a stack needs to know of the server. */
+    StackChoice.Server server() {
+        StackChoice.Server byRocks =
+                StackChoice.Server.ofRocksDb(rocks.map(RocksVersion::major).orElse(0));
+        if (byRocks != StackChoice.Server.ANY) {
+            return byRocks;
+        }
+        if (voters == 1) {
+            return StackChoice.Server.STANDALONE;
+        }
+        return hasWrites && !marked ? StackChoice.Server.CLUSTER_OF_2_0 : byRocks;
+    }
+
+    /** A guess for a home with these 1.x files and this term of the 1.x raft. */
+    HomeRecords.VersionGuess guess(LegacyFiles files, long term, boolean ours) {
+        HomeRecords.VersionGuess guess = real(files, term);
         return ours
                 ? new HomeRecords.VersionGuess(
                         "Catamaran, in the form of " + guess.title(),
@@ -57,7 +78,7 @@ final class VersionGuesser {
                 : guess;
     }
 
-    private HomeRecords.VersionGuess real(LegacyFiles files) {
+    private HomeRecords.VersionGuess real(LegacyFiles files, long term) {
         if (groups.contains(LOCKS)) {
             return guess("3.0 or later", "it has the group " + LOCKS);
         }
@@ -80,6 +101,12 @@ final class VersionGuesser {
         }
         if (groups.contains(CONFIG)) {
             return guess("1.3", "it has the group " + CONFIG + " and no naming group");
+        }
+        if (term == 0) {
+            // a standalone 1.4 has no raft group, and writes its files without the 1.x raft
+            return guess(
+                    "1.x, most likely a standalone 1.4",
+                    "it has the 1.x store, no term of the 1.x raft and no raft group");
         }
         return guess(
                 "1.0 to 1.3, or older", "it has record files of the 1.x store and no raft group");

@@ -198,7 +198,10 @@ public final class InspectionText {
 
     private static String standing(StackRecords stack, HomeRecords records) {
         List<String> said = new ArrayList<>();
-        if (records.primary().equals(Optional.of(stack.stack()))) {
+        boolean isPrimary = records.primary().equals(Optional.of(stack.stack()));
+        if (isPrimary && records.otherStack().isPresent()) {
+            said.add("taken for the home's records, see below");
+        } else if (isPrimary) {
             said.add(
                     records.isComplete()
                             ? "the server answers this"

@@ -22,8 +22,8 @@ public record Peer(String address, String suffix) implements Comparable<Peer> {
 
     private static final Pattern TEXT =
             Pattern.compile(
-                    "((?:[^\\s:\\[\\]/,]{1,255}|\\[[0-9a-fA-F:.%]{2,64}]):(\\d{1,5}))"
-                            + "(:\\d{1,9}|:\\d{1,9}:-?\\d{1,9}|::-?\\d{1,9})?");
+                    "((?:[^\\s:\\[\\]/,]{1,255}|\\[[0-9a-fA-F:.]{2,45}(?:%[\\w.-]{1,16})?]):(\\d{1,5}))"
+                        + "(:\\d{1,9}|:\\d{1,9}:-?\\d{1,9}|::-?\\d{1,9})?");
 
     private static final int MAX_PORT = 65_535;
 

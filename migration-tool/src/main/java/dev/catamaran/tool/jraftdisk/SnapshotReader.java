@@ -120,7 +120,8 @@ final class SnapshotReader {
 
     private SnapshotFacts.File file(Path folder, StoredFile stored) throws IOException {
         Path file = folder.resolve(stored.getName()).normalize();
-        if (!file.startsWith(folder) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (!file.startsWith(folder.normalize())
+                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             bad(folder, "its file " + stored.getName() + " is missing");
             return new SnapshotFacts.File(stored.getName(), 0, "");
         }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rebuild;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.jraftdisk.PeerMap;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -133,10 +134,11 @@ public final class AddressMap {
     private static Finding noPair(String text) {
         return Finding.refuses(
                 "map-form",
-                "'" + text + "' is no pair of addresses",
+                "'" + SavedText.visible(text) + "' is no pair of addresses",
                 "--map " + text,
                 "Write OLD=NEW with both as in cluster.conf: host:port (HTTP port, above 1000), for"
-                        + " example --map 10.0.0.1:8848=10.0.1.1:8848.");
+                        + " example --map 10.0.0.1:8848=10.0.1.1:8848. An IPv6 address stands in"
+                        + " brackets: [fd00::1]:8848.");
     }
 
     private static Finding twice(Member old, Member first, Member second) {

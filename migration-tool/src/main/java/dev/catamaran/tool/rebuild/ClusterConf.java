@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rebuild;
 
+import dev.catamaran.registry.settings.SavedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,16 @@ public final class ClusterConf {
                 .flatMap(line -> Stream.of(list(line).split(",", -1)))
                 .forEach(entry -> member(address(entry)).ifPresent(at -> members.add(at)));
         return members;
+    }
+
+    /** The entries that are no address, with invisible characters spelled out. */
+    public static List<String> unreadable(String text) {
+        return text.lines()
+                .flatMap(line -> Stream.of(list(line).split(",", -1)))
+                .map(ClusterConf::address)
+                .filter(address -> !address.isEmpty() && member(address).isEmpty())
+                .map(SavedText::visible)
+                .toList();
     }
 
     /**
@@ -76,9 +87,9 @@ public final class ClusterConf {
         return address.isEmpty() ? Optional.empty() : Member.parse(address);
     }
 
-    /** Without its settings, and without the mark that an editor put before the first. */
+    /** Without its settings and the spaces around it. */
     private static String address(String entry) {
         int settings = entry.indexOf('?');
-        return (settings < 0 ? entry : entry.substring(0, settings)).replace("\uFEFF", "").strip();
+        return SavedText.strip(settings < 0 ? entry : entry.substring(0, settings));
     }
 }

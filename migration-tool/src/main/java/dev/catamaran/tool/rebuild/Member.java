@@ -2,6 +2,9 @@ package dev.catamaran.tool.rebuild;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -36,7 +39,7 @@ public record Member(String host, int port) implements Comparable<Member> {
 
     /** Reads {@code host:port} or {@code host}; empty when it is neither. */
     public static Optional<Member> parse(String text) {
-        return split(text.strip(), DEFAULT_PORT)
+        return split(SavedText.strip(text), DEFAULT_PORT)
                 .filter(at -> at.port() > RAFT_OFFSET && at.port() <= HIGHEST_PORT)
                 .map(at -> new Member(at.host(), at.port()));
     }
@@ -56,6 +59,20 @@ public record Member(String host, int port) implements Comparable<Member> {
     /** Whether this is an IPv6 address, which the oldest servers cannot read in their data. */
     public boolean isIpv6() {
         return host.startsWith("[");
+    }
+
+    /** Whether a host is this member's. An IPv6 address has several spellings. */
+    public boolean isAt(String otherHost) {
+        if (!isIpv6() || !otherHost.startsWith("[")) {
+            return host.equals(otherHost);
+        }
+        try {
+            // text in brackets is parsed, never looked up
+            return InetAddress.getByName(host.replaceFirst("%.*]", "]"))
+                    .equals(InetAddress.getByName(otherHost.replaceFirst("%.*]", "]")));
+        } catch (UnknownHostException noAddress) {
+            return false;
+        }
     }
 
     @Override
@@ -82,7 +99,7 @@ public record Member(String host, int port) implements Comparable<Member> {
     /** A number in the last label makes it an IPv4 address, which must then be a whole one. */
     private static boolean isHost(String text) {
         if (text.startsWith("[")) {
-            return text.matches("\\[[0-9a-fA-F:.]{2,45}(%[A-Za-z0-9]{1,16})?]");
+            return text.matches("\\[[0-9a-fA-F:.]{2,45}(%[\\w.-]{1,16})?]");
         }
         if (text.matches("(.*\\.)?\\d+")) {
             return text.matches("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");

@@ -35,9 +35,10 @@ public sealed interface PresentAddress {
                 new TreeSet<>(
                         byName
                                 ? name.map(java.util.List::of).orElseGet(java.util.List::of)
-                                : addresses);
+                                : ofFamily(addresses, stored.isIpv6()));
         if (candidates.contains(stored.host())
-                || addresses.contains(stored.host())
+                || addresses.stream().anyMatch(stored::isAt)
+                || stored.isAt("[::1]")
                 || loopback(stored.host())) {
             return new Unchanged();
         }
@@ -48,7 +49,14 @@ public sealed interface PresentAddress {
                 : new Unclear(candidates);
     }
 
+    /** The addresses of the stored address's family; all, if the machine has none of it. */
+    private static Collection<String> ofFamily(Collection<String> addresses, boolean ipv6) {
+        Collection<String> same =
+                addresses.stream().filter(address -> address.startsWith("[") == ipv6).toList();
+        return same.isEmpty() ? addresses : same;
+    }
+
     private static boolean loopback(String host) {
-        return host.matches("127(\\.\\d{1,3}){3}|\\[::1\\]|localhost");
+        return host.matches("127(\\.\\d{1,3}){3}|localhost");
     }
 }

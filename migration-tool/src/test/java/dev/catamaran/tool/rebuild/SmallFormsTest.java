@@ -83,4 +83,29 @@ class SmallFormsTest {
                                 member("old-host:8848"), List.of("10.0.0.4"), Optional.of("new")))
                 .isEqualTo(new PresentAddress.Proposed(member("new:8848")));
     }
+
+    @Test
+    void aListWithIpv6AndInvisibleSpacesIsRenamedAndWhatIsNoAddressIsNamed() {
+        String list = "[fd00::1]\u00A0\n\u3000[fd00::2]:8849\nfd00::3\n10.0.0.1\u00A0:8848\n";
+        AddressMap map =
+                AddressMap.parse(List.of("[fd00::1]=[fd01::1]", "[fd00::2]:8849=10.0.0.2\u200B"))
+                        .map();
+
+        assertThat(ClusterConf.renamed(list, map, Optional.empty()))
+                .startsWith("[fd01::1]\u00A0\n\u300010.0.0.2:8848\n");
+        assertThat(ClusterConf.unreadable(list))
+                .containsExactly("fd00::3", "10.0.0.1<U+00A0>:8848");
+    }
+
+    @Test
+    void anIpv6AddressOfTheMachineIsKnownInAnySpellingAndBesideIpv4() {
+        List<String> machine = List.of("10.0.0.5", "[fd00:0:0:0:0:0:0:1]");
+
+        assertThat(PresentAddress.of(member("[FD00::1]:8848"), machine, Optional.empty()))
+                .isEqualTo(new PresentAddress.Unchanged());
+        assertThat(PresentAddress.of(member("[fd00::2]:8848"), machine, Optional.empty()))
+                .isEqualTo(new PresentAddress.Proposed(member("[fd00:0:0:0:0:0:0:1]:8848")));
+        assertThat(PresentAddress.of(member("10.0.0.1:8848"), machine, Optional.empty()))
+                .isEqualTo(new PresentAddress.Proposed(member("10.0.0.5:8848")));
+    }
 }

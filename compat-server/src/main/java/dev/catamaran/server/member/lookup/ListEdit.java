@@ -37,7 +37,7 @@ record ListEdit(int defaultPort) {
         if (!parts.removeIf(part -> names(SavedText.strip(part), member))) {
             return line;
         }
-        String rest = String.join(",", parts).strip();
+        String rest = SavedText.strip(String.join(",", parts));
         if (rest.isEmpty() && comment < 0) {
             return "";
         }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.rebuild.disk;
 
 import dev.catamaran.tool.home.HomeLayout;
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.GroupMark;
@@ -93,9 +94,11 @@ public record Placement(List<Placed> placed, List<Finding> findings) {
 
     private static Optional<RebuildPlan.Target> target(RebuildPlan plan, Path home, GroupWork work)
             throws IOException {
-        String path = home.toAbsolutePath().normalize().toString();
+        Path path = TypedPath.real(home);
         Optional<RebuildPlan.Target> byPath =
-                plan.targets().stream().filter(it -> it.home().equals(path)).findFirst();
+                plan.targets().stream()
+                        .filter(it -> TypedPath.real(Path.of(it.home())).equals(path))
+                        .findFirst();
         if (byPath.isPresent() || !Files.isDirectory(home)) {
             return byPath;
         }
@@ -159,7 +162,7 @@ public record Placement(List<Placed> placed, List<Finding> findings) {
     public static List<Finding> roomHere(RebuildPlan plan, List<Path> homes) throws IOException {
         Set<String> here =
                 homes.stream()
-                        .map(home -> home.toAbsolutePath().normalize().toString())
+                        .map(home -> TypedPath.real(home).toString())
                         .collect(Collectors.toSet());
         List<Placed> placed =
                 plan.targets().stream()

@@ -1,14 +1,13 @@
 package dev.catamaran.tool.rebuild.disk;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.TreeManifest;
 import dev.catamaran.tool.rebuild.GroupTask;
 import dev.catamaran.tool.rebuild.HomeFacts;
 import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.rebuild.RebuildPlan;
-import dev.catamaran.tool.records.ByteOrderMark;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -157,8 +156,8 @@ public final class PlanFile {
         if (Files.size(file) > LARGEST) {
             return new Reading.Broken<>("it is larger than any of ours");
         }
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        return parse(ByteOrderMark.removed(text), type);
+        // JSON has no line break inside a value, so only indentation is lost
+        return parse(String.join("\n", SavedText.lines(Files.readAllBytes(file))), type);
     }
 
     private static <T> Reading<T> parse(String text, Class<T> type) {

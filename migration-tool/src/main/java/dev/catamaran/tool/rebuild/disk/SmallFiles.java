@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rebuild.disk;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.rebuild.AddressMap;
 import dev.catamaran.tool.rebuild.ClusterConf;
@@ -7,7 +8,6 @@ import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.rebuild.OwnFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -63,6 +63,7 @@ final class SmallFiles {
             throws IOException {
         SmallFiles files = new SmallFiles(layout, map);
         files.add(layout.clusterConf(), text -> ClusterConf.renamed(text, map, only));
+        files.warnOfUnreadableMembers(layout.clusterConf());
         files.add(
                 layout.own().resolve("home.json"),
                 text -> OwnFiles.renamed(text, "member", map).orElse(text));
@@ -81,10 +82,8 @@ final class SmallFiles {
             return;
         }
         byte[] before = Files.readAllBytes(file);
-        String text = new String(before, StandardCharsets.UTF_8);
-        byte[] after = renamed.apply(text).getBytes(StandardCharsets.UTF_8);
-        boolean isText = java.util.Arrays.equals(text.getBytes(StandardCharsets.UTF_8), before);
-        if (!isText || java.util.Arrays.equals(before, after)) {
+        byte[] after = SavedText.rewrite(before, renamed);
+        if (java.util.Arrays.equals(before, after)) {
             return;
         }
         Path real = file.toRealPath();
@@ -102,6 +101,24 @@ final class SmallFiles {
         changes.add(new Change(name(file), before, after));
     }
 
+    private void warnOfUnreadableMembers(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
+            return;
+        }
+        List<String> unreadable =
+                ClusterConf.unreadable(SavedText.decode(Files.readAllBytes(file)));
+        if (!unreadable.isEmpty()) {
+            byHand.add(
+                    Finding.warns(
+                            "change-by-hand",
+                            "%d entries are no addresses and stay as they are, the first is '%.80s'"
+                                    .formatted(unreadable.size(), unreadable.get(0)),
+                            file.toString(),
+                            "Write one HOST:PORT or [IPV6]:PORT a line, with the new addresses,"
+                                    + " before you start the server."));
+        }
+    }
+
     private String name(Path file) {
         Path relative =
                 file.startsWith(layout.data())
@@ -115,10 +132,11 @@ final class SmallFiles {
         if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
             return;
         }
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        String text = SavedText.decode(Files.readAllBytes(file));
         List<String> lines =
                 text.lines()
-                        .filter(line -> !line.strip().startsWith("#"))
+                        .map(SavedText::strip)
+                        .filter(line -> !line.startsWith("#"))
                         .filter(
                                 line ->
                                         map.images().entrySet().stream()
@@ -138,8 +156,10 @@ final class SmallFiles {
     }
 
     private static boolean names(String line, Member old) {
-        return line.matches(
-                ".*(?<![\\w.])" + java.util.regex.Pattern.quote(old.host()) + "(?![\\w.]).*");
+        // settings hold an IPv6 address with or without its brackets
+        String host = java.util.regex.Pattern.quote(old.host().replaceAll("[\\[\\]]", ""));
+        String edge = old.isIpv6() ? "[\\w.:]" : "[\\w.]";
+        return line.matches("(?i).*(?<!" + edge + ")" + host + "(?!" + edge + ").*");
     }
 
     /**

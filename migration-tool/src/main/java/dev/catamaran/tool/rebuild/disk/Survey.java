@@ -2,6 +2,7 @@ package dev.catamaran.tool.rebuild.disk;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
@@ -11,7 +12,6 @@ import dev.catamaran.tool.rebuild.HomeFacts;
 import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.rebuild.OwnFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -128,7 +128,7 @@ public final class Survey {
 
     private static Optional<String> text(Path file) throws IOException {
         return Files.isRegularFile(file) && Files.size(file) <= LARGEST_TEXT
-                ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                ? Optional.of(SavedText.decode(Files.readAllBytes(file)))
                 : Optional.empty();
     }
 
