@@ -106,6 +106,14 @@ final class AddressCheck {
     /** Refuses when another process listens where this member must. */
     static Optional<StartRefusal> portsFree(ServerSettings settings) {
         int raft = MemberInfo.raftPort(settings.port());
+        if (settings.ip().contains(":") && !free(settings.ip(), 0)) {
+            return Optional.of(
+                    new StartRefusal(
+                            "this JVM cannot listen on the IPv6 address " + settings.ip(),
+                            SettingKey.ADDRESS.key() + " = " + settings.self(),
+                            "enable IPv6 on this machine, and do not set"
+                                    + " -Djava.net.preferIPv4Stack=true"));
+        }
         if (!free(settings.ip(), settings.port())) {
             return Optional.of(inUse(settings, settings.port(), "HTTP"));
         }

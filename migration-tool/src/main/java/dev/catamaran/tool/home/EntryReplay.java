@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -68,7 +69,8 @@ final class EntryReplay implements Consumer<LogEntry> {
             for (String unreadable : replay.load(Files.readAllBytes(archive), fileMeta)) {
                 unread++;
                 findings.add(
-                        bad("a record of the snapshot cannot be read: " + unreadable, archive));
+                        HomeFinding.unreadableRecord(
+                                "a record of the snapshot cannot be read: " + unreadable, archive));
             }
         } catch (DecodeException e) {
             unread++;
@@ -109,21 +111,17 @@ final class EntryReplay implements Consumer<LogEntry> {
                                 "more entries cannot be read and are not listed",
                                 group.name() + " from index " + entry.index()));
             } else if (unread <= MAX_FINDINGS) {
-                findings.add(
-                        bad(
-                                PayloadNames.of(payload)
-                                                .map(
-                                                        name ->
-                                                                "a write of "
-                                                                        + name
-                                                                        + " cannot be read: ")
-                                                .orElse(
-                                                        "an entry holds what no server of this kind"
-                                                                + " writes: ")
-                                        + e.refusal(),
-                                group.name() + " index " + entry.index()));
+                findings.add(unreadable(payload, e, group.name() + " index " + entry.index()));
             }
         }
+    }
+
+    private static HomeFinding unreadable(byte[] payload, DecodeException e, String where) {
+        Optional<String> name = PayloadNames.of(payload);
+        return name.isPresent()
+                ? HomeFinding.unreadableRecord(
+                        "a write of " + name.get() + " cannot be read: " + e.refusal(), where)
+                : bad("an entry holds what no server of this kind writes: " + e.refusal(), where);
     }
 
     List<HomeFinding> findings() {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.home;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.digest.RegistryTable;
+import java.util.List;
 
 /** What the files of one or several 1.x homes hold. */
 public sealed interface HomeContents {
@@ -11,10 +12,16 @@ public sealed interface HomeContents {
      * The homes can be started from.
      *
      * @param records all records of all homes, of each key the one written last
+     * @param unreadable records that are left out; only {@link HomeReader#salvage} allows any
      */
-    record Records(RegistryTable records) implements HomeContents {
+    record Records(RegistryTable records, List<HomeFinding> unreadable) implements HomeContents {
         public Records {
             requireNonNull(records, "records is null");
+            unreadable = List.copyOf(unreadable);
+        }
+
+        public Records(RegistryTable records) {
+            this(records, List.of());
         }
     }
 

@@ -9,8 +9,14 @@ import static java.util.Objects.requireNonNull;
  * @param what what is wrong, or notable
  * @param where the file or folder that shows it
  * @param todo what the operator can do
+ * @param oneRecord whether it names a record that is left out, while the store around it is whole
  */
-public record HomeFinding(boolean blocks, String what, String where, String todo) {
+public record HomeFinding(
+        boolean blocks, String what, String where, String todo, boolean oneRecord) {
+
+    public HomeFinding(boolean blocks, String what, String where, String todo) {
+        this(blocks, what, where, todo, false);
+    }
 
     public HomeFinding {
         requireNonNull(what, "what is null");
@@ -20,6 +26,15 @@ public record HomeFinding(boolean blocks, String what, String where, String todo
 
     static HomeFinding blocking(String what, Object where, String todo) {
         return new HomeFinding(true, what, where.toString(), todo);
+    }
+
+    static HomeFinding unreadableRecord(String what, Object where) {
+        return new HomeFinding(
+                true,
+                what,
+                where.toString(),
+                "Correct or remove it on the running server, or register it anew at the target.",
+                true);
     }
 
     static HomeFinding note(String what, Object where, String todo) {

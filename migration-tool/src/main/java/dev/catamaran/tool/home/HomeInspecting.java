@@ -1,6 +1,5 @@
 package dev.catamaran.tool.home;
 
-import dev.catamaran.registry.decode.PlainText;
 import dev.catamaran.registry.home.StackChoice;
 import dev.catamaran.registry.home.UpgradeFlag;
 import dev.catamaran.registry.v1.BatchRequests;
@@ -194,13 +193,7 @@ final class HomeInspecting {
         }
         LegacyTable table = new LegacyTable();
         for (LegacyDatum datum : replays.keyValues().datums().values()) {
-            for (String unreadable : table.addReadable(datum)) {
-                findings.add(
-                        HomeFinding.blocking(
-                                "a record of the 1.x store cannot be read: " + unreadable,
-                                PlainText.of(datum.key()),
-                                "Take it from another member, or remove it there."));
-            }
+            findings.addAll(table.addReadable(datum));
         }
         for (StoredDatums.Illegal illegal : replays.keyValues().illegal()) {
             findings.add(

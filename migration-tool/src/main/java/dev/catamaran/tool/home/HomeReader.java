@@ -1,7 +1,6 @@
 package dev.catamaran.tool.home;
 
 import dev.catamaran.registry.decode.DecodeException;
-import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,11 @@ public final class HomeReader {
 
     private final SortedMap<Path, Path> empty = new TreeMap<>();
 
-    private HomeReader() {}
+    private final boolean salvages;
+
+    private HomeReader(boolean salvages) {
+        this.salvages = salvages;
+    }
 
     /**
      * What the homes hold together, or why they cannot be used.
@@ -48,7 +52,20 @@ public final class HomeReader {
      * @throws IOException if a file cannot be read
      */
     public static HomeContents read(List<Path> homes) throws IOException {
-        HomeReader reader = new HomeReader();
+        return read(homes, new HomeReader(false));
+    }
+
+    /**
+     * As {@link #read}, but a whole file with an unreadable record in it does not refuse the homes:
+     * that record is named and left out.
+     *
+     * @throws IOException if a file cannot be read
+     */
+    public static HomeContents salvage(List<Path> homes) throws IOException {
+        return read(homes, new HomeReader(true));
+    }
+
+    private static HomeContents read(List<Path> homes, HomeReader reader) throws IOException {
         for (Path home : homes) {
             Optional<HomeContents.Refused> refusal = reader.add(home);
             if (refusal.isPresent()) {
@@ -56,7 +73,7 @@ public final class HomeReader {
             }
         }
         Optional<HomeContents.Refused> refusal = reader.lost();
-        return refusal.isPresent() ? refusal.get() : new HomeContents.Records(reader.table());
+        return refusal.isPresent() ? refusal.get() : reader.records();
     }
 
     private Optional<HomeContents.Refused> add(Path home) throws IOException {
@@ -132,7 +149,9 @@ public final class HomeReader {
         filled.add(name);
         try {
             LegacyDatum datum = LegacyDatum.decodeStored(text).orThrow();
-            new LegacyTable().add(datum);
+            if (!salvages) {
+                new LegacyTable().add(datum);
+            }
             newest.merge(datum.key(), datum, (a, b) -> b.isNewerThan(a) ? b : a);
             return Optional.empty();
         } catch (DecodeException e) {
@@ -148,10 +167,11 @@ public final class HomeReader {
         }
     }
 
-    private RegistryTable table() {
+    private HomeContents records() {
         LegacyTable table = new LegacyTable();
-        newest.values().forEach(table::add);
-        return table.table();
+        List<HomeFinding> unreadable = new ArrayList<>();
+        newest.values().forEach(datum -> unreadable.addAll(table.addReadable(datum)));
+        return new HomeContents.Records(table.table(), unreadable);
     }
 
     private static Optional<HomeContents.Refused> refused(String what, Path where, String todo) {

@@ -45,7 +45,17 @@ final class LegacyTable {
     }
 
     /** Adds what can be read of a datum, and returns what is wrong with the rest. */
-    List<String> addReadable(LegacyDatum datum) {
+    List<HomeFinding> addReadable(LegacyDatum datum) {
+        return salvage(datum).stream()
+                .map(
+                        why ->
+                                HomeFinding.unreadableRecord(
+                                        "a record of the 1.x store cannot be read: " + why,
+                                        PlainText.of(datum.key())))
+                .toList();
+    }
+
+    private List<String> salvage(LegacyDatum datum) {
         try {
             if (!datum.value().isEmpty()
                     && LegacyKey.parse(datum.key()).orThrow() instanceof LegacyKey.Instances list) {

@@ -1,11 +1,14 @@
 package dev.catamaran.tool.migrate;
 
+import dev.catamaran.tool.home.HomeContents;
 import dev.catamaran.tool.home.HomeFinding;
 import dev.catamaran.tool.home.HomeInspection;
 import dev.catamaran.tool.home.HomeInspector;
+import dev.catamaran.tool.home.HomeReader;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.home.StackRecords;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.records.RecordSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Reads homes that have raft groups: of several members of one cluster, the one that is furthest in
- * every group holds what the others hold.
+ * Reads stopped homes. Of several members of one cluster with raft groups, the one that is furthest
+ * in every group holds what the others hold.
  */
 final class HomeLoading {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HomeLoading.class);
 
     private static final Comparator<StoreFacts> ADVANCE =
             Comparator.comparingLong(StoreFacts::lastTerm).thenComparingLong(StoreFacts::lastIndex);
@@ -33,6 +40,30 @@ final class HomeLoading {
      * @throws IOException if RocksDB cannot be loaded
      */
     static Loaded load(List<Path> homes) throws IOException {
+        for (Path home : homes) {
+            if (HomeInspector.hasGroups(home)) {
+                return withGroups(homes);
+            }
+        }
+        HomeContents contents = HomeReader.salvage(homes);
+        if (contents instanceof HomeContents.Records files) {
+            return loaded(RecordSet.of(files.records()), "", files.unreadable());
+        }
+        return new Loaded.Refused(((HomeContents.Refused) contents).text());
+    }
+
+    private static Loaded loaded(RecordSet records, String version, List<HomeFinding> findings) {
+        List<String> missing =
+                findings.stream().filter(HomeFinding::oneRecord).map(HomeFinding::text).toList();
+        return new Loaded.Records(records, version, false, missing, List.of());
+    }
+
+    private static boolean isUsable(HomeRecords records) {
+        return records.primary().isPresent()
+                && records.findings().stream().allMatch(one -> !one.blocks() || one.oneRecord());
+    }
+
+    private static Loaded withGroups(List<Path> homes) throws IOException {
         List<HomeInspection> all = new ArrayList<>();
         try (HomeInspector inspector = HomeInspector.open(Optional.empty())) {
             for (Path home : homes) {
@@ -41,7 +72,7 @@ final class HomeLoading {
                     return new Loaded.Refused(none.finding().text());
                 }
                 HomeInspection inspection = ((HomeInspector.Answer.Inspected) answer).inspection();
-                if (!inspection.records().isComplete()) {
+                if (!isUsable(inspection.records())) {
                     return new Loaded.Refused(
                             "the records of " + home + " are not complete: " + reasons(inspection));
                 }
@@ -59,10 +90,17 @@ final class HomeLoading {
     }
 
     private static String reasons(HomeInspection inspection) {
-        return inspection.records().findings().stream()
-                .filter(HomeFinding::blocks)
+        HomeRecords records = inspection.records();
+        return records.findings().stream()
+                .filter(one -> one.blocks() || records.otherStack().equals(Optional.of(one)))
                 .map(HomeFinding::text)
-                .collect(Collectors.joining(" "));
+                .collect(
+                        Collectors.joining(
+                                "\n  ",
+                                "\n  ",
+                                records.isReadable()
+                                        ? ""
+                                        : "\n" + HomeRecords.PARTIAL_EXPORT_ADVICE));
     }
 
     private static Optional<HomeInspection> furthest(List<HomeInspection> all) {
@@ -84,18 +122,15 @@ final class HomeLoading {
                         });
     }
 
-    /** A 2.2 or later server on a home of 1.4 answers nothing; then the old records are meant. */
     private static Loaded records(HomeInspection inspection) {
         HomeRecords records = inspection.records();
-        boolean answersNothing =
-                records.answered()
-                        .map(stack -> stack.records().table().recordCount() == 0)
-                        .orElse(true);
-        Optional<StackRecords> wanted =
-                answersNothing && records.legacy().isPresent()
-                        ? records.legacy()
-                        : records.answered();
-        if (!answersNothing && inspection.use() == HomeInspection.Use.IN_USE) {
+        Optional<StackRecords> wanted = records.answered();
+        records.otherStack().ifPresent(note -> LOG.warn("{}", note.text()));
+        // a running server does not write to a 1.x store that it does not read
+        boolean unread =
+                records.otherStack().isPresent()
+                        && records.primary().equals(Optional.of(StackRecords.Stack.LEGACY));
+        if (!unread && inspection.use() == HomeInspection.Use.IN_USE) {
             return new Loaded.Refused(
                     "a server runs on "
                             + records.home()
@@ -105,8 +140,10 @@ final class HomeLoading {
         }
         return wanted.<Loaded>map(
                         stack ->
-                                new Loaded.Records(
-                                        stack.records(), records.version().text(), false))
+                                loaded(
+                                        stack.records(),
+                                        records.version().text(),
+                                        records.findings()))
                 .orElseGet(() -> new Loaded.Refused(records.home() + " holds no records."));
     }
 }
