@@ -66,7 +66,7 @@ final class LoopbackClient implements MemberClient {
         String[] parts = pathAndQuery.split("[?]", 2);
         String path = parts[0].substring(parts[0].lastIndexOf('/') + 1);
         return switch (path) {
-            case "vote" -> stack.onVote(peer("vote=", body));
+            case "vote" -> stack.onVote(peer("vote=", parts[1].getBytes(StandardCharsets.UTF_8)));
             case "probe" -> stack.onProbe(peer("leader=", body));
             case "beat" -> stack.onBeat(BeatForm.decode(body).orThrow());
             case "commit" ->
