@@ -80,7 +80,7 @@ public final class SettingsReader {
     }
 
     private Reading settings() {
-        Path home = Path.of(text(SettingKey.HOME)).toAbsolutePath().normalize();
+        Path home = withoutParentSteps(Path.of(text(SettingKey.HOME)).toAbsolutePath());
         Address address = address();
         Optional<ListSource> listSource = listSource(home, address);
         List<String> members = members(listSource, home, address);
@@ -199,6 +199,22 @@ public final class SettingsReader {
         return new RelaySettings(contextPath, companions);
     }
 
+    /** To the operating system, {@code link/..} is the parent of the link's target. */
+    private static Path withoutParentSteps(Path typed) {
+        Path path = typed.resolve(".");
+        for (Path head = path; head != null; head = head.getParent()) {
+            if (head.endsWith("..") && Files.isDirectory(head)) {
+                try {
+                    Path rest = path.subpath(head.getNameCount(), path.getNameCount());
+                    return head.toRealPath().resolve(rest).normalize();
+                } catch (IOException unreadable) {
+                    // the start checks report a home that cannot be read
+                }
+            }
+        }
+        return path.normalize();
+    }
+
     private Optional<String> adminToken() {
         String file = text(SettingKey.ADMIN_TOKEN_FILE);
         if (file.isEmpty()) {
@@ -206,7 +222,7 @@ public final class SettingsReader {
         }
         String setting = SettingKey.ADMIN_TOKEN_FILE.key() + " = '" + file + "'";
         try (InputStream in = Files.newInputStream(Path.of(file))) {
-            String token = SavedText.decode(in.readNBytes(16_384)).strip();
+            String token = SavedText.strip(SavedText.decode(in.readNBytes(16_384)));
             if (token.matches("[!-~]{16,1024}")) {
                 return Optional.of(token);
             }

@@ -1,9 +1,11 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.job.NoJournalException;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -69,6 +71,7 @@ public final class CatamaranTool implements Runnable {
     /** The command line with all its verbs. */
     static CommandLine commandLine() {
         return new CommandLine(new CatamaranTool(CommandSpec.create()))
+                .registerConverter(Path.class, TypedPath::of)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(CatamaranTool::misused)
                 .setExecutionExceptionHandler(CatamaranTool::failed);

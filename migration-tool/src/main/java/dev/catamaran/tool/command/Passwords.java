@@ -1,7 +1,7 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.records.ByteOrderMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +59,6 @@ record Passwords(String side, CommandSpec spec) {
             throw new ParameterException(
                     spec.commandLine(), file + " is too long for a file with one password");
         }
-        return ByteOrderMark.removed(Files.readString(file)).strip();
+        return SavedText.strip(SavedText.decode(Files.readAllBytes(file)));
     }
 }

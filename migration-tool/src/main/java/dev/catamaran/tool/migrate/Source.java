@@ -2,6 +2,7 @@ package dev.catamaran.tool.migrate;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.live.ServerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ public sealed interface Source {
                 return address.<Parsed>map(found -> new Parsed.Good(new Live(found)))
                         .orElseGet(() -> new Parsed.Wrong(notAnAddress(text)));
             }
-            Path path = Path.of(text).toAbsolutePath().normalize();
+            Path path = TypedPath.of(text).toAbsolutePath().normalize();
             if (Files.isRegularFile(path)) {
                 return texts.size() > 1
                         ? new Parsed.Wrong("name one export file only")

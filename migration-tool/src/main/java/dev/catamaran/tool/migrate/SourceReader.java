@@ -1,8 +1,5 @@
 package dev.catamaran.tool.migrate;
 
-import dev.catamaran.tool.home.HomeContents;
-import dev.catamaran.tool.home.HomeInspector;
-import dev.catamaran.tool.home.HomeReader;
 import dev.catamaran.tool.live.LiveReading;
 import dev.catamaran.tool.live.LiveRegistry;
 import dev.catamaran.tool.live.LiveServer;
@@ -11,7 +8,6 @@ import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.RecordSet;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Reads any source, and never passes a part of it for the whole. */
@@ -44,7 +40,7 @@ public final class SourceReader {
     public static Loaded readUnproven(Source source, Access access, Progress progress)
             throws IOException {
         if (source instanceof Source.Homes homes) {
-            return homes(homes.folders());
+            return HomeLoading.load(homes.folders());
         }
         if (source instanceof Source.Export export) {
             ExportFile file = ExportFile.read(export.file());
@@ -59,20 +55,6 @@ public final class SourceReader {
             return live(live, access, progress);
         }
         throw new AssertionError("no rule for " + source);
-    }
-
-    private static Loaded homes(List<Path> folders) throws IOException {
-        for (Path folder : folders) {
-            if (HomeInspector.hasGroups(folder)) {
-                return HomeLoading.load(folders);
-            }
-        }
-        HomeContents contents = HomeReader.read(folders);
-        if (contents instanceof HomeContents.Refused refused) {
-            return new Loaded.Refused(refused.text());
-        }
-        return new Loaded.Records(
-                RecordSet.of(((HomeContents.Records) contents).records()), "", false);
     }
 
     private static Loaded live(Source.Live live, Access access, Progress progress)

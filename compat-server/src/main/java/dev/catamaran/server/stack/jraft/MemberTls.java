@@ -40,14 +40,13 @@ record MemberTls(SslContext server, SslContext client) {
      */
     static MemberTls load(RaftAccess.KeyFile file) throws IOException {
         try {
-            List<String> lines =
-                    SavedText.decode(Files.readAllBytes(file.password())).lines().toList();
-            char[] password = (lines.isEmpty() ? "" : lines.get(0)).toCharArray();
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            try (InputStream in = Files.newInputStream(file.keys())) {
-                store.load(in, password);
+            byte[] saved = Files.readAllBytes(file.password());
+            try {
+                return open(file, SavedText.lines(saved).stream().findFirst().orElse(""));
+            } catch (IOException wrongPassword) {
+                // spaces around it may belong to the password
+                return open(file, SavedText.decode(saved).lines().findFirst().orElse(""));
             }
-            return of(store, password);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new IOException(
                     "the keys for TLS in "
@@ -60,6 +59,15 @@ record MemberTls(SslContext server, SslContext client) {
                             + " its password",
                     e);
         }
+    }
+
+    private static MemberTls open(RaftAccess.KeyFile file, String password)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        try (InputStream in = Files.newInputStream(file.keys())) {
+            store.load(in, password.toCharArray());
+        }
+        return of(store, password.toCharArray());
     }
 
     private static MemberTls of(KeyStore store, char[] password)

@@ -58,6 +58,8 @@ class MemberTlsTest {
     @Test
     void saysWhatIsWrongWithTheKeys() throws Exception {
         RaftAccess.KeyFile keys = keys("127.0.0.1");
+        Files.writeString(password, "\r\n" + PASSWORD + "\u00A0\r\n", StandardCharsets.UTF_16);
+        assertThat(MemberTls.load(keys)).isNotNull();
         Files.writeString(password, "another\n");
         assertThatThrownBy(() -> MemberTls.load(keys))
                 .isInstanceOf(IOException.class)
