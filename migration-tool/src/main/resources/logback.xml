@@ -11,6 +11,10 @@
   <logger name="com.alibaba.nacos" level="OFF"/>
   <!-- warns at each start that the database is newer than the ones it was tried with -->
   <logger name="org.flywaydb" level="ERROR"/>
+  <!-- advises a restore after any failed migration; the verbs say what failed and what to do -->
+  <logger name="org.flywaydb.core.internal.command.DbMigrate" level="OFF"/>
+  <!-- logs every SQL error as a warning, also those that the schema verb provokes to test rights -->
+  <logger name="org.mariadb.jdbc" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="ERR"/>
   </root>
