@@ -1,17 +1,27 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.config.ConfigExport;
+import dev.catamaran.tool.config.ConfigServer;
+import dev.catamaran.tool.config.ConfigSource;
+import dev.catamaran.tool.config.Include;
+import dev.catamaran.tool.config.Part;
+import dev.catamaran.tool.config.Snapshot;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.migrate.Access;
 import dev.catamaran.tool.migrate.Loaded;
+import dev.catamaran.tool.migrate.Scope;
 import dev.catamaran.tool.migrate.Source;
 import dev.catamaran.tool.migrate.SourceReader;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
+import dev.catamaran.tool.records.RecordSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -32,7 +42,8 @@ import tools.jackson.databind.node.ObjectNode;
         versionProvider = ToolVersion.class,
         description = {
             "Writes everything persistent of a stopped server's home, or of a live server, into a"
-                + " file of JSON lines, which migrate and verify read. The source is only read.",
+                    + " file of JSON lines, which migrate and verify read. The source is only read."
+                    + " With --include also the configs, namespaces and users of a live server.",
             "",
             "Live 1.x servers are read by their raft where it runs, which gives whole records, and"
                 + " by their catalog otherwise; 2.x and 3.x servers as their console reads them."
@@ -42,8 +53,10 @@ import tools.jackson.databind.node.ObjectNode;
             "Examples:",
             "  catamaran export --from-live http://10.0.0.1:8848 --out nacos.jsonl",
             "  catamaran export --from /backup/nacos-1 /backup/nacos-2 --out nacos.jsonl",
+            "  catamaran export --from-live http://10.0.0.1:8848 --include all \\",
+            "      --from-db jdbc:mysql://db/nacos --out all.jsonl",
             "",
-            "The file may hold passwords of health checkers and is readable for you only.",
+            "The file may hold passwords and other secrets, and is readable for you only.",
             "Exit codes: 0 written, 1 failed or incomplete, 2 wrong usage, 3 refused",
             "(nothing was written)."
         })
@@ -88,11 +101,13 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print what was written as JSON.")
     private boolean json;
 
+    @Mixin private IncludeOptions include;
     @Mixin private SourceLogin login;
 
     @Override
     public Integer call() throws IOException {
         Source source = source();
+        Scope scope = include.scope(source, System.getenv());
         Path file = out;
         if (file != null) {
             requirePlace(file);
@@ -105,30 +120,99 @@ final class ExportCommand implements Callable<Integer> {
         }
         Access access =
                 new Access(login.credentials(System.getenv()), Set.copyOf(namespaces), PARALLEL);
+        try {
+            if (!scope.include().hasConfiguration()) {
+                return write(source, naming(source, access), Optional.empty());
+            }
+            return exportWithConfiguration(source, access, scope);
+        } catch (RefusedException e) {
+            return Refusals.print(String.valueOf(e.getMessage()), spec);
+        }
+    }
+
+    /** The configuration section of the file. */
+    private record Section(boolean withNaming, ConfigExport.Header header, Snapshot items) {
+        ExportFile.Configuration lines() {
+            return new ExportFile.Configuration(
+                    withNaming, out -> ConfigExport.write(header, items, out));
+        }
+    }
+
+    private int exportWithConfiguration(Source source, Access access, Scope scope)
+            throws IOException {
+        try (ConfigSource from = Scope.open(source, access, scope.from());
+                Snapshot items = Snapshot.create()) {
+            Include.Available available = scope.include().availableAt(List.of(from));
+            boolean withNaming = scope.include().has(Part.NAMING);
+            String version =
+                    from instanceof ConfigServer server ? server.client().kind().version() : "";
+            Loaded.Records records =
+                    withNaming
+                            ? naming(source, access)
+                            : new Loaded.Records(RecordSet.EMPTY, version, false);
+            Set<Part> parts = available.parts();
+            from.read(parts, items, TerminalProgress.ofThisProcess());
+            List<String> notes =
+                    Stream.concat(available.notes().stream(), from.blindSpots(parts).stream())
+                            .toList();
+            ConfigExport.Header header = ConfigExport.Header.of(items, parts, notes);
+            return write(source, records, Optional.of(new Section(withNaming, header, items)));
+        }
+    }
+
+    private Loaded.Records naming(Source source, Access access) throws IOException {
         Loaded loaded =
                 allowIncomplete
                         ? SourceReader.readUnproven(
                                 source, access, TerminalProgress.ofThisProcess())
                         : SourceReader.read(source, access, TerminalProgress.ofThisProcess());
         if (loaded instanceof Loaded.Refused refused) {
-            return Refusals.print(refused.text(), spec);
+            throw new RefusedException(refused.text());
         }
-        Loaded.Records records = (Loaded.Records) loaded;
-        List<String> missing =
-                Stream.concat(records.doubts().stream(), records.missing().stream()).toList();
+        return (Loaded.Records) loaded;
+    }
+
+    private int write(Source source, Loaded.Records records, Optional<Section> section)
+            throws IOException {
+        List<String> missing = new ArrayList<>(records.doubts());
+        missing.addAll(records.missing());
         List<String> warnings = records.unfitFor2x();
         ExportHeader header =
                 ExportHeader.of(records.records(), source.toString(), records.version())
                         .lacking(missing);
+        if (section.isPresent()) {
+            missing.addAll(ConfigExport.unsupported(section.get().items()));
+        }
         PrintWriter lines = spec.commandLine().getOut();
+        Path file = out;
         if (file == null) {
-            ExportFile.write(records.records(), header, lines);
+            ExportFile.write(records.records(), header, section.map(Section::lines), lines);
         } else {
-            ExportFile.write(records.records(), header, file);
-            lines.println(json ? json(header, file, missing, warnings) : text(header, file));
+            ExportFile.write(records.records(), header, section.map(Section::lines), file);
+            if (json) {
+                ObjectNode node = json(header, file, missing, warnings);
+                section.ifPresent(
+                        it ->
+                                node.set(
+                                        "configuration",
+                                        JsonMapper.shared().valueToTree(it.header())));
+                lines.println(node);
+            } else {
+                if (section.map(Section::withNaming).orElse(true)) {
+                    lines.println(text(header, file));
+                }
+                section.ifPresent(
+                        it ->
+                                lines.printf(
+                                        "%s: %s, digest %s%n",
+                                        file,
+                                        ConfigText.counts(it.header().counts()),
+                                        it.header().digest()));
+            }
         }
         lines.flush();
         PrintWriter err = spec.commandLine().getErr();
+        section.ifPresent(it -> err.print(ConfigText.notes(it.header().notes())));
         warnings.forEach(record -> err.println("exported, but 2.x cannot hold it: " + record));
         missing.forEach(record -> err.println("incomplete: " + record));
         err.flush();
@@ -170,7 +254,7 @@ final class ExportCommand implements Callable<Integer> {
                         header.digest());
     }
 
-    private static String json(
+    private static ObjectNode json(
             ExportHeader header, Path file, List<String> missing, List<String> warnings) {
         ObjectNode node = JsonMapper.builder().build().createObjectNode();
         node.put("file", file.toString());
@@ -184,7 +268,7 @@ final class ExportCommand implements Callable<Integer> {
         node.put("complete", missing.isEmpty());
         missing.forEach(node.putArray("missing")::add);
         warnings.forEach(node.putArray("warnings")::add);
-        return node.toString();
+        return node;
     }
 
     private ParameterException wrong(String message) {

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.registry.reconcile.ReconcileLimits;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.live.Interface;
@@ -10,7 +11,6 @@ import dev.catamaran.tool.migrate.JobArguments;
 import dev.catamaran.tool.migrate.Migration;
 import dev.catamaran.tool.migrate.MigrationReport;
 import dev.catamaran.tool.migrate.MigrationSettings;
-import dev.catamaran.tool.migrate.OnConflict;
 import dev.catamaran.tool.migrate.Source;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,13 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.config.ConfigComparison;
+import dev.catamaran.tool.config.ConfigSource;
+import dev.catamaran.tool.config.Part;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.migrate.Access;
 import dev.catamaran.tool.migrate.Loaded;
+import dev.catamaran.tool.migrate.Scope;
 import dev.catamaran.tool.migrate.Source;
 import dev.catamaran.tool.migrate.SourceReader;
 import dev.catamaran.tool.migrate.Verification;
@@ -11,6 +16,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,7 +36,8 @@ import tools.jackson.databind.node.ObjectNode;
         versionProvider = ToolVersion.class,
         description = {
             "Compares two sources, each a home of a stopped server, an export file or the address"
-                    + " of a live server, field by field. Both are only read.",
+                    + " of a live server, field by field. Both are only read. With --include also"
+                    + " configs, namespaces and users, of export files and live servers.",
             "",
             "Compared is what operators configured and clients registered for ever. Left out are"
                 + " ephemeral instances, health that a checker probes, ids of instances, fields"
@@ -42,6 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
             "Examples:",
             "  catamaran verify /backup/nacos-1 http://10.0.0.1:8848",
             "  catamaran verify before.jsonl after.jsonl --json",
+            "  catamaran verify http://old:8848 http://new:8848 --include configs",
             "",
             "Lines: '-' only in A, '+' only in B, '~' different (A -> B).",
             "Exit codes: 0 equal, 1 different or not readable, 2 wrong usage, 3 refused."
@@ -74,6 +82,7 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the answer as JSON.")
     private boolean json;
 
+    @Mixin private IncludeOptions.WithTarget include;
     @Mixin private SourceLogin fromLogin;
     @Mixin private TargetLogin toLogin;
 
@@ -88,6 +97,33 @@ final class VerifyCommand implements Callable<Integer> {
         Source b = source("B", second);
         Access from = access(fromLogin.credentials(environment));
         Access to = access(toLogin.credentials(environment));
+        Scope scope = include.scope(a, b, environment);
+        try {
+            Optional<ConfigComparison> configuration =
+                    scope.include().hasConfiguration()
+                            ? Optional.of(compareConfiguration(a, from, b, to, scope))
+                            : Optional.empty();
+            return print(
+                    scope.include().has(Part.NAMING)
+                            ? Optional.of(compareNaming(a, from, b, to))
+                            : Optional.empty(),
+                    configuration);
+        } catch (RefusedException e) {
+            return refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ConfigComparison compareConfiguration(
+            Source a, Access from, Source b, Access to, Scope scope) throws IOException {
+        try (ConfigSource left = Scope.open(a, from, scope.from());
+                ConfigSource right = Scope.open(b, to, scope.to())) {
+            return ConfigComparison.of(
+                    left, right, scope.include(), limit, TerminalProgress.ofThisProcess());
+        }
+    }
+
+    private Verification compareNaming(Source a, Access from, Source b, Access to)
+            throws IOException {
         Loaded left = read(a, from);
         Loaded right = left instanceof Loaded.Refused ? left : read(b, to.alsoReading(in(left)));
         if (a instanceof Source.Live && !in(left).containsAll(in(right))) {
@@ -95,17 +131,41 @@ final class VerifyCommand implements Callable<Integer> {
             left = read(a, from.alsoReading(in(right)));
         }
         if (left instanceof Loaded.Refused refused) {
-            return refused(refused.text());
+            throw new RefusedException(refused.text());
         }
         if (right instanceof Loaded.Refused refused) {
-            return refused(refused.text());
+            throw new RefusedException(refused.text());
         }
-        Verification verification =
-                Verification.of((Loaded.Records) left, (Loaded.Records) right, limit);
+        return Verification.of((Loaded.Records) left, (Loaded.Records) right, limit);
+    }
+
+    private int print(Optional<Verification> naming, Optional<ConfigComparison> configuration) {
+        boolean configurationEqual = configuration.map(ConfigComparison::areEqual).orElse(true);
+        boolean equal = configurationEqual && naming.map(Verification::areEqual).orElse(true);
         PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? json(verification) : text(verification));
+        if (json) {
+            ObjectNode node = JsonMapper.shared().createObjectNode().put("equal", equal);
+            naming.ifPresent(verification -> addTo(node, verification));
+            configuration.ifPresent(
+                    it -> node.set("configuration", JsonMapper.shared().valueToTree(it)));
+            out.println(node);
+        } else {
+            configuration.map(ConfigText::of).ifPresent(out::print);
+            naming.map(this::text).ifPresent(out::print);
+            boolean onlyIncomplete =
+                    configurationEqual
+                            && naming.filter(
+                                            it ->
+                                                    !it.missing().isEmpty()
+                                                            && it.differences().isEmpty())
+                                    .isPresent();
+            out.println(
+                    onlyIncomplete
+                            ? "incomplete: what could be read does not differ"
+                            : equal ? "equal" : "different");
+        }
         out.flush();
-        return verification.areEqual() ? ExitCodes.DONE : ExitCodes.FAILED;
+        return equal ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private int refused(String why) {
@@ -155,10 +215,7 @@ final class VerifyCommand implements Callable<Integer> {
         verification
                 .missing()
                 .forEach(record -> text.append("missing in ").append(record).append('\n'));
-        if (!verification.missing().isEmpty() && verification.differences().isEmpty()) {
-            return text.append("incomplete: what could be read does not differ").toString();
-        }
-        return text.append(verification.areEqual() ? "equal" : "different").toString();
+        return text.toString();
     }
 
     private static String side(String name, Verification.Side side) {
@@ -166,15 +223,12 @@ final class VerifyCommand implements Callable<Integer> {
                 .formatted(name, side.services(), side.instances(), side.digest());
     }
 
-    private static String json(Verification verification) {
-        ObjectNode node = JsonMapper.builder().build().createObjectNode();
-        node.put("equal", verification.areEqual());
+    private static void addTo(ObjectNode node, Verification verification) {
         node.set("a", json(verification.left()));
         node.set("b", json(verification.right()));
         node.put("emptyClustersCompared", !verification.emptyClustersUnseen());
         node.set("differences", MigrationPrinter.json(verification.differences()));
         verification.missing().forEach(node.putArray("missing")::add);
-        return node.toString();
     }
 
     private static ObjectNode json(Verification.Side side) {

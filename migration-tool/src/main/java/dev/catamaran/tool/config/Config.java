@@ -2,6 +2,8 @@ package dev.catamaran.tool.config;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,7 +23,7 @@ public record Config(
         String description,
         String tags,
         String appName,
-        @Nullable Details details)
+        @JsonSetter(nulls = Nulls.SET) @Nullable Details details)
         implements Release {
 
     static final String DEFAULT_TYPE = "text";

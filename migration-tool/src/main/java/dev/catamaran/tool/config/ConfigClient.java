@@ -37,12 +37,30 @@ public final class ConfigClient {
     private final LiveServer server;
     private final ServerKind kind;
     private final boolean isV3;
+    private final String author;
 
     /** The caller keeps the server and closes it. */
     public ConfigClient(LiveServer server, ServerKind kind) {
+        this(server, kind, "");
+    }
+
+    private ConfigClient(LiveServer server, ServerKind kind, String author) {
+        this.author = author;
         this.server = server;
         this.kind = kind;
         this.isV3 = kind.generation() == Generation.V3X;
+    }
+
+    /** The same client, whose writes name this author. Older servers store the login instead. */
+    ConfigClient writingAs(String name) {
+        return new ConfigClient(server, kind, name);
+    }
+
+    /** Who wrote the config last; empty if it is absent or nobody is named. */
+    String lastAuthor(ConfigKey key) throws IOException {
+        JsonNode json = server.call(detail(key)).anyJson();
+        // despite its name, an update sets this field too
+        return text(isV3 ? json.path("data") : json, "createUser");
     }
 
     public ServerKind kind() {
@@ -180,6 +198,9 @@ public final class ConfigClient {
         Form form =
                 new Form().with("content", release.content()).with("appName", release.appName());
         parameters(release.key()).forEach(form::with);
+        if (!author.isEmpty()) {
+            form.with(isV3 ? "srcUser" : "src_user", author);
+        }
         if (release instanceof Config config) {
             // tags are sent even if empty: an omitted field would keep the old ones
             form.with("type", config.type())

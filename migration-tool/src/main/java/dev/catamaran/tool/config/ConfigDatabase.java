@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** The MySQL or MariaDB database of a live server, and the login for it. */
@@ -28,21 +29,50 @@ public final class ConfigDatabase {
     /** The errors about a value that is too long or outside the character set. */
     private static final Set<Integer> DOES_NOT_FIT = Set.of(1366, 1406);
 
+    private final String text;
     private final MysqlUrl url;
     private final String user;
     private final String password;
     private final String side;
 
-    /**
-     * Connects to nothing yet.
-     *
-     * @param side {@code from} or {@code to}, as in the names of its options
-     */
-    public ConfigDatabase(MysqlUrl url, String user, String password, String side) {
-        this.url = url.withTimeout(SOCKET_TIMEOUT);
-        this.user = user;
-        this.password = password;
+    private ConfigDatabase(String text, String side, Map<String, String> environment) {
+        this.text = text;
+        this.url = MysqlUrl.parse(text).withTimeout(SOCKET_TIMEOUT);
+        this.user = variable(side, "USER", environment);
+        this.password = variable(side, "PASSWORD", environment);
         this.side = side;
+    }
+
+    /**
+     * Connects to nothing yet. The login is taken from {@code CATAMARAN_FROM_DB_USER} and its like,
+     * or else from {@code CATAMARAN_DB_USER} and {@code CATAMARAN_DB_PASSWORD}.
+     *
+     * @param side {@code from} or {@code to}, as in the name of its option
+     * @throws IllegalArgumentException if the URL is not understood, or holds a password
+     */
+    public static ConfigDatabase of(String url, String side, Map<String, String> environment) {
+        if (url.matches("(?is).*password\\d*=.*")) {
+            throw new IllegalArgumentException(
+                    "a password in the URL would show in the process list and the journal. Set "
+                            + login(side));
+        }
+        return new ConfigDatabase(url, side, environment);
+    }
+
+    private static String variable(String side, String name, Map<String, String> environment) {
+        return environment.getOrDefault(
+                "CATAMARAN_" + side.toUpperCase(Locale.ROOT) + "_DB_" + name,
+                environment.getOrDefault("CATAMARAN_DB_" + name, ""));
+    }
+
+    private static String login(String side) {
+        return "CATAMARAN_%1$s_DB_USER and CATAMARAN_%1$s_DB_PASSWORD"
+                .formatted(side.toUpperCase(Locale.ROOT));
+    }
+
+    /** The URL as it was given; it holds no password. */
+    public String url() {
+        return text;
     }
 
     /** Work on one connection, in one transaction. */
@@ -78,12 +108,10 @@ public final class ConfigDatabase {
         try {
             return url.open(user, password);
         } catch (SQLException e) {
-            String login =
-                    "CATAMARAN_%1$s_DB_USER and CATAMARAN_%1$s_DB_PASSWORD"
-                            .formatted(side.toUpperCase(Locale.ROOT));
+
             throw new RefusedException(
                     "cannot connect to %s: %s. %s"
-                            .formatted(this, e.getMessage(), MysqlUrl.advice(e, login)));
+                            .formatted(this, e.getMessage(), MysqlUrl.advice(e, login(side))));
         }
     }
 

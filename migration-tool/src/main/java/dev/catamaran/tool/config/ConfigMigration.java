@@ -24,21 +24,26 @@ public final class ConfigMigration implements AutoCloseable {
     private static final List<Kind> BY_API = List.of(Kind.NAMESPACE, Kind.BETA, Kind.CONFIG);
     private static final List<Kind> BY_SQL = Kind.of(Set.of(Part.USERS));
 
-    /** What happens to an item that the target has changed or removed. */
-    public enum OnConflict {
-        REFUSE,
-        OVERWRITE,
-        KEEP_TARGET
-    }
-
     /**
      * How to carry.
      *
+     * @param origin names the source. A later run with the same origin updates the configs that
+     *     nobody else has written since
      * @param leaveBehind whether to carry the rest if the target cannot hold some items
      * @param perSecond most writes begun per second; 0 is no limit
      */
     public record Settings(
-            Include include, OnConflict onConflict, boolean leaveBehind, int perSecond) {}
+            String origin,
+            Include include,
+            OnConflict onConflict,
+            boolean leaveBehind,
+            int perSecond) {
+
+        /** What the target's history shows as the operator; short enough for Derby's column. */
+        String author() {
+            return "catamaran-migrate-" + Release.md5Of(origin).substring(0, 8);
+        }
+    }
 
     /** Asked before each write; throws if the run must stop. */
     public interface Guard {
@@ -81,8 +86,18 @@ public final class ConfigMigration implements AutoCloseable {
         }
         this.plan =
                 ConfigPlan.of(
-                        parts, source, present, new TargetLimits(target), settings.onConflict());
-        this.writer = new ConfigWriter(target, source, plan, settings.perSecond());
+                        parts,
+                        source,
+                        present,
+                        new TargetLimits(target, settings.author()),
+                        settings.onConflict());
+        this.writer =
+                new ConfigWriter(
+                        target.client().writingAs(settings.author()),
+                        target.parallel(),
+                        source,
+                        plan,
+                        settings.perSecond());
         notes.addAll(available.notes());
         notes.addAll(from.blindSpots(parts));
         addNotesOnConfigs();

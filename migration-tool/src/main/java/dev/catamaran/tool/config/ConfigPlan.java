@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * Decides for each item of a source whether it is written. An item is in conflict if the target has
- * another version of it, or if there are signs that it was removed there.
+ * another version that no earlier run wrote, or if there are signs that it was removed there.
  */
 final class ConfigPlan {
 
@@ -32,6 +32,9 @@ final class ConfigPlan {
         /** Why the target cannot hold the item, and what to do. */
         Optional<String> whyNot(Item item) throws IOException;
 
+        /** Whether a run from the same source was the last to write this config. */
+        boolean isAsCarried(ConfigKey key) throws IOException;
+
         /** Adds to {@code deleted} those of these absent configs that the target once had. */
         void findDeleted(Iterable<String> keys, Map<String, Boolean> deleted) throws IOException;
     }
@@ -44,7 +47,7 @@ final class ConfigPlan {
     private final Snapshot source;
     private final Snapshot present;
     private final Target target;
-    private final ConfigMigration.OnConflict onConflict;
+    private final OnConflict onConflict;
 
     /** For each key to write, whether the target has another version. */
     private final Map<Kind, Map<String, Boolean>> writes = new EnumMap<>(Kind.class);
@@ -54,11 +57,7 @@ final class ConfigPlan {
     private boolean usersCameEarlier;
     private long onlyAtTarget;
 
-    private ConfigPlan(
-            Snapshot source,
-            Snapshot present,
-            Target target,
-            ConfigMigration.OnConflict onConflict) {
+    private ConfigPlan(Snapshot source, Snapshot present, Target target, OnConflict onConflict) {
         this.source = source;
         this.present = present;
         this.target = target;
@@ -74,10 +73,10 @@ final class ConfigPlan {
             Snapshot source,
             Snapshot present,
             Target target,
-            ConfigMigration.OnConflict onConflict)
+            OnConflict onConflict)
             throws IOException {
         ConfigPlan plan = new ConfigPlan(source, present, target, onConflict);
-        if (parts.contains(Part.CONFIGS) && onConflict != ConfigMigration.OnConflict.OVERWRITE) {
+        if (parts.contains(Part.CONFIGS) && onConflict != OnConflict.OVERWRITE) {
             plan.findDeletedConfigs();
         }
         // hashes are salted, so an equal one was copied
@@ -139,9 +138,11 @@ final class ConfigPlan {
             unholdable.add(item.label() + ": " + whyNot.get());
             return;
         }
-        Optional<String> conflict =
-                there.isPresent() ? conflict(there.get(), differences) : signOfRemoval(item);
-        if (conflict.isPresent() && onConflict != ConfigMigration.OnConflict.OVERWRITE) {
+        Optional<String> conflict = Optional.empty();
+        if (onConflict != OnConflict.OVERWRITE) {
+            conflict = there.isPresent() ? conflict(there.get(), differences) : signOfRemoval(item);
+        }
+        if (conflict.isPresent()) {
             conflicts.add(item.label() + ": " + conflict.get());
             if (item instanceof Item.User user) {
                 conflictingUsers.add(user.username());
@@ -152,7 +153,11 @@ final class ConfigPlan {
         writes(item.kind()).put(item.indexKey(), there.isPresent());
     }
 
-    private static Optional<String> conflict(Item there, List<ItemDifference> differences) {
+    private Optional<String> conflict(Item there, List<ItemDifference> differences)
+            throws IOException {
+        if (there instanceof Config config && target.isAsCarried(config.key())) {
+            return Optional.empty();
+        }
         // a migration of naming creates namespaces like this one
         if (there instanceof Namespace namespace
                 && namespace.equals(new Namespace(namespace.id(), namespace.id(), ""))) {
@@ -196,6 +201,18 @@ final class ConfigPlan {
 
     long onlyAtTarget() {
         return onlyAtTarget;
+    }
+
+    /**
+     * The MD5 on which a write of the config is conditional; empty if the source is to win.
+     * Expecting its own MD5 creates a config, may be repeated, and replaces no other content.
+     */
+    Optional<String> expectedMd5(Config config) throws IOException {
+        if (onConflict == OnConflict.OVERWRITE) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ((Config) present.find(Kind.CONFIG, config.indexKey()).orElse(config)).md5());
     }
 
     /** The item to write under this key. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ final class ConfigWriter {
     final Findings.Collector<String> failures = new Findings.Collector<>();
     final AtomicLong written = new AtomicLong();
 
-    private final ConfigServer target;
+    private final ConfigClient client;
+    private final int parallel;
     private final Snapshot source;
     private final ConfigPlan plan;
     private final @Nullable RateLimiter<Object> limiter;
@@ -29,8 +31,10 @@ final class ConfigWriter {
     /**
      * @param perSecond most writes begun per second; 0 is no limit
      */
-    ConfigWriter(ConfigServer target, Snapshot source, ConfigPlan plan, int perSecond) {
-        this.target = target;
+    ConfigWriter(
+            ConfigClient client, int parallel, Snapshot source, ConfigPlan plan, int perSecond) {
+        this.client = client;
+        this.parallel = parallel;
         this.source = source;
         this.plan = plan;
         this.limiter =
@@ -48,7 +52,7 @@ final class ConfigWriter {
         Map<String, Boolean> writes = plan.writes(kind);
         Workers.forEach(
                 writes.keySet(),
-                target.parallel(),
+                parallel,
                 key -> source.size(kind, key),
                 key -> {
                     if (failures.count() < MAX_FAILURES) {
@@ -91,19 +95,22 @@ final class ConfigWriter {
     }
 
     private boolean send(Change change) throws IOException {
-        ConfigClient client = target.client();
+
         if (change.item() instanceof Namespace namespace) {
             if (change.replaces()) {
                 client.namespaces().update(namespace);
             } else {
                 client.namespaces().create(namespace);
             }
-        } else if (change.item() instanceof Config config && !change.replaces()) {
-            // expecting its own md5 creates the config, may be repeated, and replaces no other
-            return client.publishIf(config, config.md5());
-        } else {
-            client.publish((Release) change.item());
+            return true;
         }
+        if (change.item() instanceof Config config) {
+            Optional<String> expected = plan.expectedMd5(config);
+            if (expected.isPresent()) {
+                return client.publishIf(config, expected.get());
+            }
+        }
+        client.publish((Release) change.item());
         return true;
     }
 }

@@ -127,6 +127,10 @@ public final class Snapshot implements AutoCloseable {
         return Release.md5Of(text.toString());
     }
 
+    void clear(Kind kind) {
+        of(kind).clear();
+    }
+
     void remove(Kind kind, String key) {
         of(kind).remove(key);
     }

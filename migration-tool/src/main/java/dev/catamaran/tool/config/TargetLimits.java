@@ -41,12 +41,17 @@ final class TargetLimits implements ConfigPlan.Target {
     private final ConfigClient client;
     private final ServerKind kind;
     private final int parallel;
+    private final String author;
     private final @Nullable ColumnLimits columns;
     private @Nullable Boolean holdsFourByteCharacters;
     private long largestTaken;
     private long smallestRefused = Long.MAX_VALUE;
 
-    TargetLimits(ConfigServer target) throws IOException {
+    /**
+     * @param author the name under which runs from this source write
+     */
+    TargetLimits(ConfigServer target, String author) throws IOException {
+        this.author = author;
         this.client = target.client();
         this.kind = client.kind();
         this.parallel = target.parallel();
@@ -65,6 +70,14 @@ final class TargetLimits implements ConfigPlan.Target {
             return known ? config : config.withType(Config.DEFAULT_TYPE);
         }
         return item;
+    }
+
+    /** The stored MD5 of an encrypted config is unknown, so no write could be conditional on it. */
+    @Override
+    public boolean isAsCarried(ConfigKey key) throws IOException {
+        return client.hasConditionalPublish()
+                && !DatabaseReader.isEncrypted(key)
+                && client.lastAuthor(key).equals(author);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.migrate;
 
 import dev.catamaran.registry.reconcile.ReconcileLimits;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Interface;
 import dev.catamaran.tool.live.ServerAddress;

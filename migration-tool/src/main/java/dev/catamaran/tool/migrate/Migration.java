@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.job.Claim;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
@@ -124,7 +125,7 @@ public final class Migration {
     }
 
     /** A job that has begun can be resumed whatever refused it, a forgotten password above all. */
-    private static JobState state(Verdict verdict, boolean begun) {
+    static JobState state(Verdict verdict, boolean begun) {
         return switch (verdict) {
             case DONE -> JobState.DONE;
             case REFUSED -> begun ? JobState.FAILED : JobState.REFUSED;
@@ -132,7 +133,8 @@ public final class Migration {
         };
     }
 
-    private MigrationReport run(Claim claim, Job job, List<Step> steps, LeaseKeeper lease)
+    /** Runs the job without ending it in the journal. */
+    MigrationReport run(Claim claim, Job job, List<Step> steps, LeaseKeeper lease)
             throws IOException {
         try (LiveServer server = target()) {
             boolean resumed = !job.plan().isEmpty();

@@ -98,6 +98,29 @@ public record MigrationReport(
                 job, verdict, because, counts, differences, lost, failures, digests, warnings);
     }
 
+    /** The same report with another verdict. */
+    MigrationReport concluded(Verdict other, String why) {
+        return new MigrationReport(
+                jobId, other, why, counts, differences, lost, failures, digests, warnings);
+    }
+
+    /** The same report, of a run that took this long. */
+    MigrationReport taking(long millis) {
+        Counts timed =
+                new Counts(
+                        counts.services(),
+                        counts.instances(),
+                        counts.planned(),
+                        counts.written(),
+                        counts.kept(),
+                        counts.unseen(),
+                        counts.removed(),
+                        millis,
+                        counts.writingMillis());
+        return new MigrationReport(
+                jobId, verdict, because, timed, differences, lost, failures, digests, warnings);
+    }
+
     public MigrationReport {
         requireNonNull(jobId, "jobId is null");
         requireNonNull(verdict, "verdict is null");

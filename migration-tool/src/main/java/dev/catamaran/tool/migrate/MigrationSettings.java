@@ -3,6 +3,7 @@ package dev.catamaran.tool.migrate;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.reconcile.ReconcileLimits;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.live.Interface;
 import dev.catamaran.tool.live.ServerAddress;
 

@@ -2,6 +2,7 @@ package dev.catamaran.tool.migrate;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.live.LiveReading;
 import dev.catamaran.tool.live.ParameterLimits;
 import dev.catamaran.tool.live.ServerKind;

@@ -43,6 +43,12 @@ public final class SourceReader {
             return HomeLoading.load(homes.folders());
         }
         if (source instanceof Source.Export export) {
+            if (!ExportFile.holdsNaming(export.file())) {
+                return new Loaded.Refused(
+                        export
+                                + " holds no naming records. Name what it holds with --include, or"
+                                + " export it again with --include all");
+            }
             ExportFile file = ExportFile.read(export.file());
             return new Loaded.Records(
                     file.records(),

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,6 +37,30 @@ public record ExportFile(ExportHeader header, RecordSet records) {
     /** No record is longer: servers refuse requests of a tenth of it. */
     private static final int MAX_LINE = 16 << 20;
 
+    /** Nacos takes contents of 10 million characters, and JSON escapes some of them. */
+    private static final int MAX_CONFIG_LINE = 32 << 20;
+
+    /** The kind of the line that begins the configuration section. */
+    public static final String CONFIGURATION = "catamaran-configuration";
+
+    /** Writes the lines of a section. */
+    public interface SectionWriter {
+        void writeTo(Appendable out) throws IOException;
+    }
+
+    /** Takes the lines of a section. */
+    public interface SectionReader {
+        /** Returns whether it wants more lines. */
+        boolean accept(String line) throws IOException;
+    }
+
+    /**
+     * The section of configs, namespaces and users, which follows the naming records.
+     *
+     * @param withNaming whether naming was exported too, even if it had no records
+     */
+    public record Configuration(boolean withNaming, SectionWriter lines) {}
+
     public ExportFile {
         requireNonNull(header, "header is null");
         requireNonNull(records, "records is null");
@@ -48,6 +73,16 @@ public record ExportFile(ExportHeader header, RecordSet records) {
      * @throws IOException if it cannot be written; nothing was left at {@code file} then
      */
     public static void write(RecordSet records, ExportHeader header, Path file) throws IOException {
+        write(records, header, Optional.empty(), file);
+    }
+
+    /** The same, with a configuration section if there is one. */
+    public static void write(
+            RecordSet records,
+            ExportHeader header,
+            Optional<Configuration> configuration,
+            Path file)
+            throws IOException {
         Path beside = file.resolveSibling(file.getFileName() + ".part");
         try {
             Files.deleteIfExists(beside);
@@ -59,7 +94,7 @@ public record ExportFile(ExportHeader header, RecordSet records) {
                                 PosixFilePermissions.fromString("rw-------")));
             }
             try (BufferedWriter out = Files.newBufferedWriter(beside, StandardCharsets.UTF_8)) {
-                write(records, header, out);
+                write(records, header, configuration, out);
             }
             try (FileChannel channel = FileChannel.open(beside, StandardOpenOption.WRITE)) {
                 channel.force(true);
@@ -78,8 +113,84 @@ public record ExportFile(ExportHeader header, RecordSet records) {
      */
     public static void write(RecordSet records, ExportHeader header, Appendable out)
             throws IOException {
-        out.append(line(header)).append('\n');
+        write(records, header, Optional.empty(), out);
+    }
+
+    /** The same, with a configuration section if there is one. */
+    public static void write(
+            RecordSet records,
+            ExportHeader header,
+            Optional<Configuration> configuration,
+            Appendable out)
+            throws IOException {
+        ObjectNode first = json(header);
+        configuration.ifPresent(
+                section ->
+                        first.put("format", RecordForm.WITH_CONFIGURATION)
+                                .put("naming", section.withNaming()));
+        out.append(first.toString()).append('\n');
         RecordWriter.write(records, out);
+        if (configuration.isPresent()) {
+            configuration.get().lines().writeTo(out);
+        }
+    }
+
+    /** Whether the line is the first of the configuration section. */
+    public static boolean startsConfiguration(String line) {
+        return line.startsWith("{\"kind\":\"" + CONFIGURATION + "\"");
+    }
+
+    /** False for a file that was exported with other parts only. */
+    public static boolean holdsNaming(Path file) throws IOException {
+        return firstLine(file).path("naming").asBoolean(true);
+    }
+
+    /** Whether the file has a configuration section, by its first line. */
+    public static boolean holdsConfiguration(Path file) throws IOException {
+        return firstLine(file).path("format").asInt(0) == RecordForm.WITH_CONFIGURATION;
+    }
+
+    private static JsonNode firstLine(Path file) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file);
+                BufferedReader in = SavedText.reader(bytes)) {
+            String first = new BoundedLines(in, file).next(MAX_HEADER);
+            return checked(first == null ? "" : first, file);
+        }
+    }
+
+    /**
+     * Hands the lines of the configuration section to the reader; a file of format 1 has none.
+     *
+     * @throws IOException if the file ends before its section, or the reader refuses a line
+     */
+    public static void readConfiguration(Path file, SectionReader reader) throws IOException {
+        if (!holdsConfiguration(file)) {
+            return;
+        }
+        try (InputStream bytes = Files.newInputStream(file);
+                BufferedReader in = SavedText.reader(bytes)) {
+            BoundedLines lines = new BoundedLines(in, file);
+            String line = lines.next(MAX_LINE);
+            while (line != null && !startsConfiguration(line)) {
+                line = lines.next(MAX_LINE);
+            }
+            if (line == null) {
+                throw new IOException(
+                        file
+                                + " ends before its configs. It was cut off or edited: export it"
+                                + " again");
+            }
+            for (; line != null; line = lines.next(MAX_CONFIG_LINE)) {
+                try {
+                    if (!reader.accept(line)) {
+                        return;
+                    }
+                } catch (IOException e) {
+                    throw new IOException(
+                            file + " line " + lines.number() + ": " + e.getMessage(), e);
+                }
+            }
+        }
     }
 
     /**
@@ -95,7 +206,9 @@ public record ExportFile(ExportHeader header, RecordSet records) {
             String first = lines.next(MAX_HEADER);
             ExportHeader header = header(first == null ? "" : first, file);
             RecordReader reader = new RecordReader();
-            for (String line = lines.next(MAX_LINE); line != null; line = lines.next(MAX_LINE)) {
+            for (String line = lines.next(MAX_LINE);
+                    line != null && !startsConfiguration(line);
+                    line = lines.next(MAX_LINE)) {
                 try {
                     reader.add(line);
                 } catch (IOException e) {
@@ -126,7 +239,7 @@ public record ExportFile(ExportHeader header, RecordSet records) {
         }
     }
 
-    private static String line(ExportHeader header) {
+    private static ObjectNode json(ExportHeader header) {
         ObjectNode node = JSON.createObjectNode();
         node.put("kind", RecordForm.HEADER);
         node.put("format", RecordForm.VERSION);
@@ -143,10 +256,10 @@ public record ExportFile(ExportHeader header, RecordSet records) {
         if (!header.missing().isEmpty()) {
             header.missing().forEach(node.putArray("missing")::add);
         }
-        return node.toString();
+        return node;
     }
 
-    private static ExportHeader header(String line, Path file) throws IOException {
+    private static JsonNode checked(String line, Path file) throws IOException {
         try {
             JsonNode node = JSON.readTree(line);
             if (!node.path("kind").asString("").equals(RecordForm.HEADER)) {
@@ -154,27 +267,34 @@ public record ExportFile(ExportHeader header, RecordSet records) {
                         file + " is no export file: its first line is not an export header");
             }
             int format = node.path("format").asInt(0);
-            if (format != RecordForm.VERSION) {
+            if (format != RecordForm.VERSION && format != RecordForm.WITH_CONFIGURATION) {
                 throw new IOException(
                         file
                                 + " has export format "
                                 + format
                                 + ", this tool reads "
                                 + RecordForm.VERSION
+                                + " and "
+                                + RecordForm.WITH_CONFIGURATION
                                 + ": use the tool that wrote it");
             }
-            return new ExportHeader(
-                    node.path("source").asString(""),
-                    node.path("version").asString(""),
-                    node.path("services").asInt(-1),
-                    node.path("clusters").asInt(-1),
-                    node.path("instances").asInt(-1),
-                    node.path("overrides").asInt(-1),
-                    node.path("digest").asString(""),
-                    node.path("serverWasRunning").asBoolean(false),
-                    node.path("missing").valueStream().map(text -> text.asString("")).toList());
+            return node;
         } catch (JacksonException e) {
             throw new IOException(file + " is no export file: its first line is not JSON", e);
         }
+    }
+
+    private static ExportHeader header(String line, Path file) throws IOException {
+        JsonNode node = checked(line, file);
+        return new ExportHeader(
+                node.path("source").asString(""),
+                node.path("version").asString(""),
+                node.path("services").asInt(-1),
+                node.path("clusters").asInt(-1),
+                node.path("instances").asInt(-1),
+                node.path("overrides").asInt(-1),
+                node.path("digest").asString(""),
+                node.path("serverWasRunning").asBoolean(false),
+                node.path("missing").valueStream().map(text -> text.asString("")).toList());
     }
 }

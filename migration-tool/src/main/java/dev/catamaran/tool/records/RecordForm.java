@@ -8,5 +8,10 @@ final class RecordForm {
     /** Raised when older readers would misunderstand the lines. */
     static final int VERSION = 1;
 
+    /**
+     * Of a file with a configuration section. Naming alone is still written as {@link #VERSION}.
+     */
+    static final int WITH_CONFIGURATION = 2;
+
     private RecordForm() {}
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.catamaran.tool.config.ConfigMigration.OnConflict;
-import dev.catamaran.tool.jdbc.MysqlUrl;
 import dev.catamaran.tool.job.DatabaseServer;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
@@ -17,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -123,7 +122,14 @@ class ConfigDatabaseTest {
 
     private static Optional<ConfigDatabase> database(String url, String user, String side) {
         return Optional.of(
-                new ConfigDatabase(MysqlUrl.parse(url), user, DatabaseServer.PASSWORD, side));
+                ConfigDatabase.of(
+                        url,
+                        side,
+                        Map.of(
+                                "CATAMARAN_DB_USER",
+                                user,
+                                "CATAMARAN_DB_PASSWORD",
+                                DatabaseServer.PASSWORD)));
     }
 
     private ConfigReport run(OnConflict onConflict) throws IOException {
@@ -134,7 +140,7 @@ class ConfigDatabaseTest {
                                 from,
                                 to,
                                 new ConfigMigration.Settings(
-                                        Include.parse("all"), onConflict, false, 0),
+                                        "old", Include.parse("all"), onConflict, false, 0),
                                 Progress.SILENT)) {
             if (migration.refusal().isEmpty()) {
                 migration.carryConfigs(() -> {});

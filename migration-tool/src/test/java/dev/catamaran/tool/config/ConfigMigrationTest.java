@@ -3,7 +3,6 @@ package dev.catamaran.tool.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.catamaran.tool.config.ConfigMigration.OnConflict;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
@@ -21,6 +20,7 @@ class ConfigMigrationTest {
     private FakeConfigServer source;
     private FakeConfigServer target;
     private Include include = Include.parse("configs,namespaces");
+    private String origin = "old";
     private boolean leaveBehind;
     private Runnable afterPlanning = () -> {};
 
@@ -49,7 +49,8 @@ class ConfigMigrationTest {
                         ConfigMigration.prepare(
                                 from,
                                 to,
-                                new ConfigMigration.Settings(include, onConflict, leaveBehind, 0),
+                                new ConfigMigration.Settings(
+                                        origin, include, onConflict, leaveBehind, 0),
                                 Progress.SILENT)) {
             afterPlanning.run();
             if (migration.refusal().isEmpty()) {
@@ -115,6 +116,23 @@ class ConfigMigrationTest {
 
         run(OnConflict.OVERWRITE);
         assertTargetEqualsSource();
+    }
+
+    @Test
+    void aLaterRunFromTheSameSourceUpdatesWhatNobodyElseHasWritten() throws IOException {
+        run(OnConflict.REFUSE);
+        source.put(Config.of(DB, "second"));
+        assertThat(run(OnConflict.REFUSE).report().written()).isEqualTo(1);
+        assertTargetEqualsSource();
+
+        source.put(Config.of(DB, "third"));
+        origin = "another";
+        assertThat(run(OnConflict.REFUSE).refusal()).isPresent();
+
+        origin = "old";
+        afterPlanning = () -> target.put(Config.of(DB, "newer"));
+        assertThat(run(OnConflict.REFUSE).report().failures().count()).isEqualTo(1);
+        assertThat(target.configs.get(DB).content()).isEqualTo("newer");
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class FakeConfigServer implements AutoCloseable {
     public int writesLeft = Integer.MAX_VALUE;
 
     private final Set<ConfigKey> history = new HashSet<>();
+    private final Map<ConfigKey, String> authors = new HashMap<>();
     private final String version;
     private final HttpServer http;
     private int writes;
@@ -77,6 +78,7 @@ public final class FakeConfigServer implements AutoCloseable {
         if (item instanceof Config config) {
             configs.put(config.key(), config);
             history.add(config.key());
+            authors.remove(config.key());
         } else if (item instanceof Beta beta) {
             betas.put(beta.key(), beta);
         } else {
@@ -163,7 +165,7 @@ public final class FakeConfigServer implements AutoCloseable {
                         configs.values().stream()
                                 .skip(offset)
                                 .limit(size)
-                                .map(FakeConfigServer::json)
+                                .map(this::json)
                                 .toList()));
     }
 
@@ -189,16 +191,26 @@ public final class FakeConfigServer implements AutoCloseable {
         return ok(config == null ? "" : json(config));
     }
 
-    private static Map<String, String> json(Config config) {
+    private Map<String, String> json(Config config) {
         return Map.of(
-                "tenant", config.key().namespace(),
-                "group", config.key().group(),
-                "dataId", config.key().dataId(),
-                "content", config.content(),
-                "type", config.type(),
-                "desc", config.description(),
-                "configTags", config.tags(),
-                "appName", config.appName());
+                "tenant",
+                config.key().namespace(),
+                "group",
+                config.key().group(),
+                "dataId",
+                config.key().dataId(),
+                "content",
+                config.content(),
+                "type",
+                config.type(),
+                "desc",
+                config.description(),
+                "configTags",
+                config.tags(),
+                "appName",
+                config.appName(),
+                "createUser",
+                authors.getOrDefault(config.key(), ""));
     }
 
     private Answer publish(HttpExchange exchange, Map<String, String> given) {
@@ -220,15 +232,20 @@ public final class FakeConfigServer implements AutoCloseable {
                 && !configs.get(key).md5().equals(expected)) {
             return new Answer(500, "Cas publish fail, server md5 may have changed.");
         }
-        return write(
-                new Config(
-                        key,
-                        content,
-                        given.get("type"),
-                        given.get("desc"),
-                        given.get("config_tags"),
-                        given.get("appName"),
-                        Config.Details.NONE));
+        Answer answer =
+                write(
+                        new Config(
+                                key,
+                                content,
+                                given.get("type"),
+                                given.get("desc"),
+                                given.get("config_tags"),
+                                given.get("appName"),
+                                Config.Details.NONE));
+        if (answer.status() == 200) {
+            authors.put(key, given.getOrDefault("src_user", ""));
+        }
+        return answer;
     }
 
     private Answer write(Item item) {

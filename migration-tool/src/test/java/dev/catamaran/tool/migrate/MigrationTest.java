@@ -11,6 +11,7 @@ import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.job.Claim;
 import dev.catamaran.tool.job.ClaimAttempt;
 import dev.catamaran.tool.job.Job;

@@ -12,6 +12,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.job.ClaimAttempt;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;

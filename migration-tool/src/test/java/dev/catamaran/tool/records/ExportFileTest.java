@@ -110,10 +110,10 @@ class ExportFileTest {
         assertThatThrownBy(() -> ExportFile.read(file))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no export file");
-        Files.writeString(file, "{\"kind\":\"catamaran-export\",\"format\":2}\n");
+        Files.writeString(file, "{\"kind\":\"catamaran-export\",\"format\":3}\n");
         assertThatThrownBy(() -> ExportFile.read(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("format 2");
+                .hasMessageContaining("format 3");
     }
 
     /** As Notepad saves it. */

@@ -1,4 +1,4 @@
-package dev.catamaran.tool.migrate;
+package dev.catamaran.tool.config;
 
 /** What a migration does with records that may be newer at the target than at the source. */
 public enum OnConflict {
