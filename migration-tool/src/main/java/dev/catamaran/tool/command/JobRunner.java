@@ -5,8 +5,7 @@ import dev.catamaran.tool.job.ClaimAttempt;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.Worker;
-import dev.catamaran.tool.migrate.Migration;
-import dev.catamaran.tool.migrate.MigrationReport;
+import dev.catamaran.tool.migrate.CombinedMigration;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class JobRunner {
                 verb, System.getProperty("user.name", "unknown"), worker.host(), arguments);
     }
 
-    MigrationReport run(String id, Migration migration) throws IOException {
+    CombinedMigration.Report run(String id, CombinedMigration migration) throws IOException {
         ClaimAttempt attempt = claim(id);
         if (attempt instanceof ClaimAttempt.Claimed claimed) {
             return run(claimed.claim(), migration);
@@ -43,14 +42,14 @@ final class JobRunner {
         throw new IOException("job " + id + " was taken by another worker; it runs there");
     }
 
-    MigrationReport run(Claim claim, Migration migration) throws IOException {
+    CombinedMigration.Report run(Claim claim, CombinedMigration migration) throws IOException {
         Job job = journal.job(claim.jobId()).orElseThrow();
         String resume = "catamaran jobs resume " + job.id() + option;
         err.println("job " + job.id() + "; if it is interrupted, go on by: " + resume);
         err.flush();
         try (JobInterruption interruption = JobInterruption.of(claim, resume, err)) {
             interruption.watch();
-            return migration.remembering(journal).run(claim, job, journal.steps(job.id()));
+            return migration.run(journal, claim, job);
         }
     }
 

@@ -6,9 +6,10 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.Worker;
+import dev.catamaran.tool.migrate.CombinedMigration;
 import dev.catamaran.tool.migrate.JobArguments;
-import dev.catamaran.tool.migrate.Migration;
 import dev.catamaran.tool.migrate.MigrationSettings;
+import dev.catamaran.tool.migrate.Scope;
 import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.time.Instant;
@@ -172,7 +173,11 @@ final class JobsResumeCommand implements Callable<Integer> {
             claim.finish(JobState.FAILED, job.digests().after(), e.getMessage());
             return Refusals.print(e.getMessage() + ".", spec);
         }
-        Migration migration = new Migration(settings, TerminalProgress.ofThisProcess());
+        CombinedMigration migration =
+                new CombinedMigration(
+                        settings,
+                        Scope.of(job.arguments(), environment),
+                        TerminalProgress.ofThisProcess());
         return MigrationPrinter.print(
                 runner.run(claim, migration), json, spec.commandLine().getOut());
     }

@@ -7,18 +7,22 @@ import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.live.Interface;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.migrate.Access;
+import dev.catamaran.tool.migrate.CombinedMigration;
 import dev.catamaran.tool.migrate.JobArguments;
-import dev.catamaran.tool.migrate.Migration;
-import dev.catamaran.tool.migrate.MigrationReport;
 import dev.catamaran.tool.migrate.MigrationSettings;
+import dev.catamaran.tool.migrate.Scope;
 import dev.catamaran.tool.migrate.Source;
+import dev.catamaran.tool.records.ExportFile;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -36,7 +40,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Carries everything persistent to a live server: services, clusters with their health"
                     + " checkers, instances, what operators set for them, of all namespaces and"
-                    + " groups.",
+                    + " groups. With --include also configs, namespaces and users.",
             "",
             "Writes only what differs, reads every record back, and can be run again at any time:"
                 + " what is there already is not written again. Nothing is deleted at the target"
@@ -51,6 +55,8 @@ import picocli.CommandLine.Spec;
             "      --to http://10.0.0.1:8848 --dry-run",
             "  catamaran migrate --from http://old:8848 --to http://new:8848 \\",
             "      --to-user nacos --rate 100",
+            "  catamaran migrate --from http://old:8848 --to http://new:8848 \\",
+            "      --include all --from-db jdbc:mysql://db/old --to-db jdbc:mysql://db/new",
             "",
             "Exit codes: 0 the target holds it all, 1 something is different or failed,",
             "2 wrong usage, 3 refused (nothing was written), 4 the target went away",
@@ -174,6 +180,7 @@ final class MigrateCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the report as JSON.")
     private boolean json;
 
+    @Mixin private IncludeOptions.WithTarget include;
     @Mixin private SourceLogin fromLogin;
     @Mixin private TargetLogin toLogin;
     @Mixin private JournalOptions journals;
@@ -182,15 +189,19 @@ final class MigrateCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Map<String, String> environment = System.getenv();
         MigrationSettings settings = settings(environment);
-        Migration migration = new Migration(settings, TerminalProgress.ofThisProcess());
-        MigrationReport report;
+        Scope scope = scope(settings, environment);
+        CombinedMigration migration =
+                new CombinedMigration(settings, scope, TerminalProgress.ofThisProcess());
+        CombinedMigration.Report report;
         if (dryRun) {
             report = dryRun(migration, environment);
         } else {
             try (Journal journal = journals.open(environment)) {
                 JobRunner runner =
                         new JobRunner(journal, journals.again(), spec.commandLine().getErr());
-                String id = runner.create(VERB, JobArguments.of(settings));
+                SortedMap<String, String> arguments = JobArguments.of(settings);
+                arguments.putAll(scope.arguments());
+                String id = runner.create(VERB, arguments);
                 if (enqueue) {
                     spec.commandLine().getOut().println(id);
                     spec.commandLine().getOut().flush();
@@ -202,12 +213,32 @@ final class MigrateCommand implements Callable<Integer> {
         return MigrationPrinter.print(report, json, spec.commandLine().getOut());
     }
 
-    private MigrationReport dryRun(Migration migration, Map<String, String> environment)
+    private Scope scope(MigrationSettings settings, Map<String, String> environment)
             throws IOException {
+        Scope scope = include.scope(settings.from(), new Source.Live(settings.to()), environment);
+        if (mirror && scope.include().hasConfiguration()) {
+            throw wrong(
+                    "--mirror removes naming records only. Run it by itself, and --include with"
+                            + " --overwrite");
+        }
+        if (include.isDefault()
+                && settings.from() instanceof Source.Export export
+                && ExportFile.holdsNaming(export.file())
+                && ExportFile.holdsConfiguration(export.file())) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.println(
+                    "note: " + export + " holds more than naming; --include all carries it too");
+            err.flush();
+        }
+        return scope;
+    }
+
+    private CombinedMigration.Report dryRun(
+            CombinedMigration migration, Map<String, String> environment) throws IOException {
         try (Journal journal = journals.openExisting(environment)) {
-            return migration.remembering(journal).dryRun();
+            return migration.dryRun(Optional.of(journal));
         } catch (NoJournalException e) {
-            return migration.dryRun();
+            return migration.dryRun(Optional.empty());
         }
     }
 

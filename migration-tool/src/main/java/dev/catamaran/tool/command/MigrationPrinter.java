@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.tool.migrate.CombinedMigration;
 import dev.catamaran.tool.migrate.MigrationReport;
 import java.io.PrintWriter;
 import java.util.List;
@@ -20,8 +21,17 @@ final class MigrationPrinter {
     private MigrationPrinter() {}
 
     /** Prints the report and answers the exit code it means. */
-    static int print(MigrationReport report, boolean json, PrintWriter out) {
-        out.println(json ? json(report) : text(report));
+    static int print(CombinedMigration.Report ended, boolean json, PrintWriter out) {
+        MigrationReport report = ended.overall();
+        if (json) {
+            ObjectNode node = json(report);
+            ended.configuration()
+                    .ifPresent(part -> node.set("configuration", JSON.valueToTree(part)));
+            out.println(node);
+        } else {
+            ended.configuration().map(ConfigText::of).ifPresent(out::print);
+            out.println(text(report));
+        }
         out.flush();
         return switch (report.verdict()) {
             case DONE, DRY_RUN -> ExitCodes.DONE;
@@ -133,7 +143,7 @@ final class MigrationPrinter {
         return list;
     }
 
-    private static String json(MigrationReport report) {
+    private static ObjectNode json(MigrationReport report) {
         ObjectNode node = JSON.createObjectNode();
         node.put("job", report.jobId());
         node.put("verdict", report.verdict().name());
@@ -154,6 +164,6 @@ final class MigrationPrinter {
         report.lost().forEach(node.putArray("lost")::add);
         report.failures().forEach(node.putArray("failures")::add);
         report.warnings().forEach(node.putArray("warnings")::add);
-        return node.toString();
+        return node;
     }
 }
