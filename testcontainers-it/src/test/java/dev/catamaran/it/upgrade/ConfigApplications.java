@@ -1,5 +1,6 @@
 package dev.catamaran.it.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.server.NacosApi;
@@ -102,6 +103,9 @@ final class ConfigApplications implements AutoCloseable {
                 OF_OPERATOR,
                 (config, number) -> {
                     List<Server> serving = servers.stream().filter(Server::isServing).toList();
+                    if (serving.isEmpty()) {
+                        throw new IOException("no server runs");
+                    }
                     publish(serving.get(number % serving.size()), config, number);
                 });
         String token = Logins.awaitToken(servers.get(0).api(), Logins.READER);
@@ -245,6 +249,31 @@ final class ConfigApplications implements AutoCloseable {
         publishing = false;
         recorder.idle(VALUE_STANDS);
         background.assertNoFailure();
+    }
+
+    /** After {@link #finish}: each server answers the last value that the 1.x client published. */
+    void assertEveryServerHasTheLastValues() throws IOException {
+        for (Config config : OF_CLIENT_1) {
+            int last =
+                    publishes.stream()
+                            .filter(one -> one.config().equals(config))
+                            .mapToInt(Publish::number)
+                            .max()
+                            .orElseThrow();
+            for (Server server : servers) {
+                assertThat(
+                                server.api()
+                                        .get(
+                                                "/v1/cs/configs",
+                                                Map.of(
+                                                        "dataId",
+                                                        config.dataId(),
+                                                        "group",
+                                                        "DEFAULT_GROUP"))
+                                        .text())
+                        .isEqualTo(config.value(last));
+            }
+        }
     }
 
     ConfigRecording recording() {

@@ -80,6 +80,9 @@ final class PersistentWriter {
 
     private void write() throws IOException {
         List<Server> running = servers.stream().filter(Server::isServing).toList();
+        if (running.isEmpty()) {
+            return;
+        }
         Server server = running.get(writes++ % running.size());
         boolean atNacos1 = server.role() == Role.NACOS_1;
         Registered oldest = registered.peek();

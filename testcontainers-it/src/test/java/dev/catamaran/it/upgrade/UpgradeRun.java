@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,7 +46,7 @@ final class UpgradeRun implements AutoCloseable {
     private final Recorder recorder = new Recorder();
     private final Background background = new Background();
     private final Ports ports = new Ports();
-    private final List<Applications> applications = new ArrayList<>();
+    private final List<Applications> applications = new CopyOnWriteArrayList<>();
     private final List<PersistentWriter> writers = new ArrayList<>();
     private final SuppliedServer first;
     private final ServerCluster cluster;
@@ -188,7 +189,7 @@ final class UpgradeRun implements AutoCloseable {
         return List.of("1.3.1", "1.3.2").contains(first.nacos().distribution().version());
     }
 
-    private void awaitAgreement() {
+    void awaitAgreement() {
         for (Server server : servers) {
             if (server.role().isNacos()) {
                 await(server.name() + " to see all members UP")

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 class WholeUpgradeIT {
 
-    private static final String CLIENT_1 = "1.4.7";
-    private static final String CLIENT_2 = "2.5.2";
+    static final String CLIENT_1 = "1.4.7";
+    static final String CLIENT_2 = "2.5.2";
 
     /** Takes over where no Nacos 2.x is supplied. */
     private static final String PUBLISHED_2 = "2.5.0";
@@ -216,7 +216,7 @@ class WholeUpgradeIT {
         }
     }
 
-    private static List<Violation> violations(Recording recording) {
+    static List<Violation> violations(Recording recording) {
         List<Violation> violations = new ArrayList<>(new EphemeralJudge(recording).violations());
         new PersistentJudge(recording)
                 .losses().stream()
@@ -226,7 +226,7 @@ class WholeUpgradeIT {
         return violations;
     }
 
-    private static void assertNaming(Recording recording, Path evidence) {
+    static void assertNaming(Recording recording, Path evidence) {
         List<Violation> violations = violations(recording);
         assertThat(violations.stream().limit(20))
                 .as("the first of %d violations; all are in %s", violations.size(), evidence)
@@ -237,7 +237,7 @@ class WholeUpgradeIT {
     }
 
     /** Writes the figures and violations of the config clients, and returns the violations. */
-    private static List<String> reportConfig(ConfigJudge judge, String who, Path evidence)
+    static List<String> reportConfig(ConfigJudge judge, String who, Path evidence)
             throws IOException {
         List<String> lines = figureLines("configuration, " + who, judge.figures());
         List<String> violations = judge.violations();
@@ -284,13 +284,13 @@ class WholeUpgradeIT {
         return RealServers.nacos(PUBLISHED_2).withExternalDatabase().setting(WARMUP, "true");
     }
 
-    private static void begin(UpgradeRun run) throws IOException {
+    static void begin(UpgradeRun run) throws IOException {
         run.startWritersAndPollers();
         run.startApplications(CLIENT_1, 0);
         run.quiet();
     }
 
-    private static Recording end(UpgradeRun run) throws IOException {
+    static Recording end(UpgradeRun run) throws IOException {
         run.switchAllOn();
         // the operator's change has to be due before the quiet period begins
         run.idle(Duration.ofSeconds(5));
@@ -298,7 +298,7 @@ class WholeUpgradeIT {
         return run.finish();
     }
 
-    private static Path evidence(String run, SuppliedNacos nacos) {
+    static Path evidence(String run, SuppliedNacos nacos) {
         return Path.of("target/whole-upgrade", run + "-" + nacos.distribution().version())
                 .toAbsolutePath();
     }
@@ -314,8 +314,7 @@ class WholeUpgradeIT {
         return lines;
     }
 
-    private static void report(
-            Recording recording, String who, List<Violation> violations, Path evidence)
+    static void report(Recording recording, String who, List<Violation> violations, Path evidence)
             throws IOException {
         List<String> lines = figureLines(who, new Summary(recording).figures());
         new PersistentJudge(recording)

@@ -1,0 +1,49 @@
+package dev.catamaran.tool.command;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Takes a cluster from Nacos 1.x to 2.x. */
+@Command(
+        name = "upgrade",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        subcommands = {
+            UpgradeInitCommand.class,
+            UpgradeRollbackCommand.class,
+            UpgradeHomeCommand.class
+        },
+        synopsisSubcommandLabel = "[VERB]",
+        description = {
+            "Takes a running cluster from Nacos 1.x to 2.x, one server at a time.",
+            "",
+            "FILE names the nodes and your commands to stop and start each kind of server. After"
+                    + " each step a gate checks that all nodes are ready and nothing is missing. If"
+                    + " the run stops for any reason, the same command goes on from there."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  catamaran upgrade init --member 10.0.0.1:8848",
+            "  catamaran upgrade upgrade.yaml --dry-run",
+            "  catamaran upgrade upgrade.yaml --until soak",
+            "  catamaran upgrade upgrade.yaml",
+            "",
+            "Exit codes: 0 done, or paused by --until; 1 a step failed; 2 wrong usage or",
+            "a wrong file; 3 refused (no server changed); 5 FINALIZED was not confirmed."
+        })
+final class UpgradeCommand implements Callable<Integer> {
+
+    @Spec private CommandSpec spec;
+
+    @Mixin private UpgradeRun run;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        return run.drive(spec, false);
+    }
+}

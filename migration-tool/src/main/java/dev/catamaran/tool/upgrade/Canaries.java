@@ -1,0 +1,138 @@
+package dev.catamaran.tool.upgrade;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The driver's own writes: canaries through every node, and the lock against a second driver. */
+record Canaries(Observer observer, String jobId, String host) {
+
+    /** After this a canary is written again; an ephemeral one has no heartbeat and lasts 15 s. */
+    private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(8);
+
+    /** Lets the write of a driver that began at the same moment arrive. */
+    private static final Duration LOCK_DELAY = Duration.ofSeconds(2);
+
+    /** Marks the cluster as this job's. Nacos 1.x has no compare-and-set, so it reads back. */
+    void lock() throws StepFailedException, InterruptedException {
+        String holder = holder();
+        observer.await(
+                "the cluster to take this job's lock",
+                () -> {
+                    requireNoOtherDriver();
+                    observer.cluster().write(nodes().get(0), Canary.LOCK, holder);
+                    observer.ticker().pause(LOCK_DELAY);
+                    return unseen(List.of(Canary.LOCK), holder);
+                });
+    }
+
+    /** Replaces another job's lock, which stops that job before its next step. */
+    void takeOver() throws StepFailedException, InterruptedException {
+        observer.await(
+                "the other job's lock to be replaced",
+                () -> {
+                    List<String> others = observer.otherDrivers(jobId);
+                    if (!others.isEmpty()) {
+                        atAnyNode(node -> observer.cluster().write(node, Canary.LOCK, holder()));
+                    }
+                    return others;
+                });
+    }
+
+    private String holder() {
+        return jobId + " on " + host;
+    }
+
+    void requireNoOtherDriver() throws StepFailedException {
+        List<String> others = observer.otherDrivers(jobId);
+        if (!others.isEmpty()) {
+            throw new StepFailedException("another driver has this cluster", others);
+        }
+    }
+
+    /** Writes each kind of canary through every node, and waits until every node shows all. */
+    void check() throws StepFailedException, InterruptedException {
+        List<Canary> all = all();
+        observer.await(
+                "canaries to pass through every node",
+                () -> {
+                    String value = jobId + "-" + observer.ticker().nowMs();
+                    for (Canary canary : all) {
+                        observer.cluster().write(nodes().get(canary.number() - 1), canary, value);
+                    }
+                    return observer.poll("canaries", VISIBLE_WITHIN, () -> unseen(all, value));
+                });
+    }
+
+    private List<String> unseen(List<Canary> canaries, String value) throws IOException {
+        List<String> unseen = new ArrayList<>();
+        for (Canary canary : canaries) {
+            for (String node : nodes()) {
+                if (!observer.cluster().read(node, canary).equals(Optional.of(value))) {
+                    unseen.add(
+                            "%s does not show %s, which was written through %s"
+                                    .formatted(
+                                            node,
+                                            canary.name(),
+                                            nodes().get(Math.max(0, canary.number() - 1))));
+                }
+            }
+        }
+        return unseen;
+    }
+
+    /** Removes the canaries, or says that they stay; they do no harm. */
+    void remove() {
+        for (Canary canary : all()) {
+            if (!removeAtAnyNode(canary)) {
+                observer.log().accept("  canaries remain in the group " + Canary.GROUP);
+                return;
+            }
+        }
+    }
+
+    /** Removes the lock unless it is another job's. */
+    void unlock() {
+        if (observer.otherDrivers(jobId).isEmpty() && !removeAtAnyNode(Canary.LOCK)) {
+            observer.log().accept("  the lock remains, so the next job needs --take-over");
+        }
+    }
+
+    private boolean removeAtAnyNode(Canary canary) {
+        return atAnyNode(node -> observer.cluster().remove(node, canary));
+    }
+
+    private interface Write {
+        void at(String node) throws IOException;
+    }
+
+    private boolean atAnyNode(Write write) {
+        for (String node : nodes()) {
+            try {
+                write.at(node);
+                return true;
+            } catch (IOException down) {
+                // the next node is tried
+            }
+        }
+        return false;
+    }
+
+    private List<Canary> all() {
+        List<Canary> all = new ArrayList<>();
+        for (Canary.Kind kind : Canary.Kind.values()) {
+            if (kind != Canary.Kind.CONFIG || observer.file().companion().isPresent()) {
+                for (int number = 1; number <= nodes().size(); number++) {
+                    all.add(new Canary(kind, number));
+                }
+            }
+        }
+        return all;
+    }
+
+    private List<String> nodes() {
+        return observer.file().addresses();
+    }
+}

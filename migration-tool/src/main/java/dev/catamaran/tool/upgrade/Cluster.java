@@ -1,0 +1,39 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.cluster.Order;
+import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The servers as the driver reaches them. No call waits for a server: the driver repeats them. */
+public interface Cluster {
+
+    /** Asks a node what it is and whether it is ready; a failure is one of its problems. */
+    NodeState node(String address);
+
+    Inventory inventory(String address) throws IOException;
+
+    /** Why the companion at this address does not serve; empty if it does. */
+    Optional<String> companionProblem(String address);
+
+    /** Whether a Nacos server expires and probes instances. */
+    boolean checksAreOn(String address) throws IOException;
+
+    /** Turns those checks on or off at this server alone, until it restarts. */
+    void setChecks(String address, boolean on) throws IOException;
+
+    OrderResult order(String member, Order order) throws IOException;
+
+    /** A member's preflight findings, each beginning with the name of its check. */
+    List<String> preflight(String member) throws IOException;
+
+    void write(String address, Canary canary, String value) throws IOException;
+
+    Optional<String> read(String address, Canary canary) throws IOException;
+
+    /** Removes a canary; does nothing if it is not there. */
+    void remove(String address, Canary canary) throws IOException;
+}

@@ -1,0 +1,394 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import dev.catamaran.tool.upgrade.plan.Agreement;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Takes the steps of a job one after the other, each followed by its gate. */
+public final class Driver {
+
+    private static final String BEGAN = "began";
+    private static final String SOAKING_SINCE = "soaking since";
+    private static final long SOAK_ROUND_MS = 60_000;
+
+    /** Long differences would not fit the journal; the export is there for the rest. */
+    private static final int DIFFERENCES_NAMED = 10;
+
+    /** How a run ends. */
+    public enum Outcome {
+        UPGRADED,
+        ROLLED_BACK,
+        /** It reached the step that it was to stop after. */
+        PAUSED,
+        /** FINALIZED is next, and was not confirmed. */
+        UNCONFIRMED,
+        /** It ended before any server was changed. */
+        REFUSED,
+        FAILED,
+        INTERRUPTED
+    }
+
+    /**
+     * The end of a run.
+     *
+     * @param message why, where the outcome does not say it
+     */
+    public record Result(Outcome outcome, String message, JobProgress progress) {}
+
+    /**
+     * What the operator asked of this run.
+     *
+     * @param until the name of the last step to take
+     * @param acceptMissing whether the first step's gate tolerates any number of missing instances
+     * @param takeOver whether the cluster's lock is taken from any other job
+     * @param confirmsFinalize asked with the dry run of FINALIZED
+     */
+    public record Options(
+            Optional<String> until,
+            boolean acceptMissing,
+            boolean takeOver,
+            Predicate<OrderResult> confirmsFinalize,
+            String operator,
+            String host) {}
+
+    private final Observer observer;
+    private final UpgradeFile file;
+    private final Options options;
+    private final RunningJob job;
+    private final Canaries canaries;
+    private final Gate gate;
+    private final PhaseChange phases;
+    private AllowedMissing allowedMissing;
+
+    public Driver(
+            Observer observer,
+            CommandRunner commands,
+            JobStore store,
+            JobProgress progress,
+            Options options) {
+        this.observer = observer;
+        this.file = observer.file();
+        this.options = options;
+        this.job = new RunningJob(observer, commands, store, progress);
+        this.canaries = new Canaries(observer, store.id(), options.host());
+        this.gate = new Gate(observer, job, canaries);
+        this.phases =
+                new PhaseChange(
+                        observer,
+                        options.operator(),
+                        (progress.rollback() ? "rollback" : "upgrade") + " job " + store.id());
+        this.allowedMissing = options.acceptMissing() ? AllowedMissing.ALL : file.allowedMissing();
+    }
+
+    /** Runs until the job ends or stops; however it stops, paused checks are restored. */
+    public Result run() {
+        try {
+            job.update(progress -> progress);
+            if (options.takeOver()) {
+                canaries.takeOver();
+            }
+            Outcome outcome = takeSteps();
+            new ExpiryPause(observer, job).end();
+            canaries.remove();
+            if (job.progress().current().isEmpty()) {
+                canaries.unlock();
+            }
+            return new Result(outcome, "", job.progress());
+        } catch (StepFailedException | IOException e) {
+            return stop(Outcome.FAILED, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            return stop(Outcome.INTERRUPTED, "the driver was told to end");
+        } catch (RuntimeException bug) {
+            stop(Outcome.FAILED, bug.toString());
+            throw bug;
+        }
+    }
+
+    private Outcome takeSteps() throws IOException, StepFailedException, InterruptedException {
+        List<Step> steps = job.progress().steps();
+        int last =
+                options.until()
+                        .map(name -> Planner.position(steps, name).orElseThrow())
+                        .orElse(steps.size() - 1);
+        for (int i = job.progress().done().size(); i <= last; i++) {
+            Step step = steps.get(i);
+            observer.log()
+                    .accept(
+                            "[%d/%d] %s: %s"
+                                    .formatted(i + 1, steps.size(), step.name(), step.title()));
+            canaries.requireNoOtherDriver();
+            if (job.mark(BEGAN).isEmpty()) {
+                job.setMark(BEGAN, Long.toString(observer.ticker().nowMs()));
+            }
+            if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
+                job.clearMark(BEGAN);
+                return Outcome.UNCONFIRMED;
+            }
+            StepResult result = result(step, take(step));
+            job.update(progress -> progress.withDone(result));
+            observer.log()
+                    .accept(
+                            "  done in %d s: %s"
+                                    .formatted(
+                                            (result.endedMs() - result.beganMs()) / 1000,
+                                            result.summary()));
+            allowedMissing = file.allowedMissing();
+        }
+        if (job.progress().current().isPresent()) {
+            return Outcome.PAUSED;
+        }
+        return job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
+    }
+
+    /** Takes one step and returns its summary. */
+    private String take(Step step) throws IOException, StepFailedException, InterruptedException {
+        switch (step.kind()) {
+            case PREFLIGHT -> preflight(step);
+            case BACKUP -> {
+                begin(step);
+                String first = file.addresses().get(0);
+                job.store().saveExport(inventory(first).records(), first);
+                job.once(CommandName.BACKUP_DATABASE, first);
+            }
+            case SCHEMA -> {
+                begin(step);
+                job.once(CommandName.SCHEMA, file.addresses().get(0));
+            }
+            case COMPANION -> {
+                begin(step);
+                startCompanion();
+            }
+            case CATAMARAN, NACOS2, NACOS1 -> Replacement.of(observer, job, gate, step).run();
+            case MIRRORING -> {
+                begin(step);
+                phases.moveTo(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED);
+            }
+            case JRAFT -> {
+                begin(step);
+                phases.moveTo(Phase.JRAFT, Phase.FINALIZED);
+            }
+            case SOAK -> soak(step);
+            case FINALIZED -> {
+                begin(step);
+                phases.moveTo(Phase.FINALIZED);
+            }
+            case STOP_COMPANION -> {
+                gate.awaitReady(step);
+                gate.takeBaseline();
+                stopCompanion();
+            }
+            case COMPARE -> {
+                begin(step);
+                return gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
+            }
+            case RESTORE -> new Restoration(observer, job, gate).run();
+            // no gate: a cluster that would fail one is the reason to roll back
+            case BACK_TO_MIRRORING -> {
+                phases.moveTo(Phase.MIRRORING, Phase.LEGACY);
+                return "the 1.x store takes the writes";
+            }
+            case BACK_TO_LEGACY -> {
+                phases.moveTo(Phase.LEGACY);
+                return "the members are in LEGACY";
+            }
+        }
+        return gate.pass(step, allowedMissing);
+    }
+
+    private void begin(Step step) throws IOException, StepFailedException, InterruptedException {
+        gate.awaitReady(step);
+        gate.takeBaseline();
+    }
+
+    private void preflight(Step step)
+            throws IOException, StepFailedException, InterruptedException {
+        for (String node : file.addresses()) {
+            job.once(CommandName.CHECK_NODE, node);
+        }
+        begin(step);
+        canaries.lock();
+    }
+
+    private void startCompanion() throws IOException, StepFailedException, InterruptedException {
+        String address = companion();
+        Observer.Check answers =
+                () -> observer.cluster().companionProblem(address).stream().toList();
+        job.start(CommandName.START_COMPANION, CommandName.STOP_COMPANION, address, answers);
+        job.awaitStart(CommandName.START_COMPANION, address, answers);
+    }
+
+    private void stopCompanion() throws StepFailedException, InterruptedException {
+        String address = companion();
+        job.stopIfRunning(
+                CommandName.STOP_COMPANION,
+                address,
+                observer.cluster().companionProblem(address).isEmpty());
+    }
+
+    private String companion() throws StepFailedException {
+        return file.companion()
+                .orElseThrow(
+                        () ->
+                                new StepFailedException(
+                                        "the job began with a companion, and the file now has none."
+                                                + " Name it again"))
+                .address();
+    }
+
+    /** Passes the gate every minute, each time against the instances of the minute before. */
+    private void soak(Step step) throws IOException, StepFailedException, InterruptedException {
+        begin(step);
+        if (job.mark(SOAKING_SINCE).isEmpty()) {
+            job.setMark(SOAKING_SINCE, Long.toString(observer.ticker().nowMs()));
+        }
+        long end =
+                Long.parseLong(job.mark(SOAKING_SINCE).orElseThrow())
+                        + file.times().soak().toMillis();
+        for (long left = end - observer.ticker().nowMs();
+                left > 0;
+                left = end - observer.ticker().nowMs()) {
+            observer.log().accept("  " + (left + 999) / 1000 + " s of the soak are left");
+            observer.ticker().pause(Duration.ofMillis(Math.min(left, SOAK_ROUND_MS)));
+            if (left > SOAK_ROUND_MS) {
+                gate.pass(step, allowedMissing);
+                gate.renewBaseline();
+                allowedMissing = file.allowedMissing();
+            }
+        }
+        observer.awaitState(
+                "the way back to be verified",
+                cluster -> {
+                    List<String> problems = new ArrayList<>(cluster.wayBackProblems());
+                    problems.addAll(cluster.membersNotIn(Set.of(Phase.JRAFT, Phase.FINALIZED)));
+                    return problems;
+                });
+    }
+
+    private boolean mayFinalize(Step step) throws StepFailedException, InterruptedException {
+        boolean finalized =
+                observer.awaitState(
+                                "every node to be ready",
+                                cluster ->
+                                        cluster.anyMemberIn(Phase.FENCED)
+                                                ? List.of("a switch is under way")
+                                                : gate.unready(step, cluster))
+                        .anyMemberIn(Phase.FINALIZED);
+        return finalized || options.confirmsFinalize().test(phases.awaitFinalizable());
+    }
+
+    private String changesSinceBackup()
+            throws IOException, StepFailedException, InterruptedException {
+        RegistryTable before = job.store().export();
+        Inventory now = inventory(file.addresses().get(0));
+        List<Difference> changes =
+                Agreement.differences(before, now.records(), now.hidesEmptyClusters());
+        StringBuilder text = new StringBuilder("since the backup, ");
+        text.append(
+                "%d records were added, %d changed and %d removed"
+                        .formatted(
+                                count(changes, Difference.Kind.ADDED),
+                                count(changes, Difference.Kind.CHANGED),
+                                count(changes, Difference.Kind.REMOVED)));
+        changes.stream()
+                .filter(change -> change.kind() != Difference.Kind.ADDED)
+                .limit(DIFFERENCES_NAMED)
+                .forEach(
+                        change ->
+                                text.append("\n    ")
+                                        .append(
+                                                Agreement.describe(
+                                                        change, "the backup", "the cluster")));
+        return text.toString();
+    }
+
+    private static long count(List<Difference> changes, Difference.Kind kind) {
+        return changes.stream().filter(change -> change.kind() == kind).count();
+    }
+
+    private Inventory inventory(String address) throws StepFailedException, InterruptedException {
+        List<Inventory> read = new ArrayList<>();
+        observer.await(
+                "the records of " + address,
+                () -> {
+                    read.add(observer.cluster().inventory(address));
+                    return List.of();
+                });
+        return read.get(0);
+    }
+
+    private StepResult result(Step step, String summary) {
+        long now = observer.ticker().nowMs();
+        return new StepResult(
+                step.name(),
+                job.mark(JobProgress.NODE).orElse(""),
+                job.mark(BEGAN).map(Long::parseLong).orElse(now),
+                now,
+                summary);
+    }
+
+    private Result stop(Outcome outcome, String why) {
+        String message = why;
+        Optional<Step> step = job.progress().current();
+        // an interrupt during I/O leaves the flag set, which would cut the restoring short
+        boolean interrupted = Thread.interrupted() || outcome == Outcome.INTERRUPTED;
+        try {
+            ExpiryPause pause = new ExpiryPause(observer, job);
+            if (pause.isOn() && !interrupted) {
+                settleBeforeRestoring();
+            }
+            pause.end();
+        } catch (StepFailedException | IOException | InterruptedException e) {
+            message += "\n" + e.getMessage();
+        }
+        try {
+            if (step.isPresent()) {
+                StepResult failure = result(step.get(), message);
+                job.update(progress -> progress.withFailure(failure));
+                if (!interrupted) {
+                    job.clearMark(SOAKING_SINCE);
+                }
+            }
+        } catch (IOException e) {
+            observer.log().accept("  the journal did not take this failure: " + e.getMessage());
+        }
+        if (interrupted) {
+            return new Result(Outcome.INTERRUPTED, message, job.progress());
+        }
+        if (step.equals(Optional.of(Step.of(Step.Kind.PREFLIGHT)))
+                && job.progress().paused().isEmpty()) {
+            if (observer.otherDrivers(job.store().id()).isEmpty()) {
+                canaries.remove();
+                canaries.unlock();
+            }
+            return new Result(Outcome.REFUSED, message, job.progress());
+        }
+        return new Result(outcome, message, job.progress());
+    }
+
+    /** A server may have stopped a moment ago, and the others still move its instances. */
+    private void settleBeforeRestoring() {
+        Duration settle = file.times().settle();
+        observer.log().accept("  failed; restoring the checks in " + settle.toSeconds() + " s");
+        try {
+            observer.ticker().pause(settle);
+        } catch (InterruptedException e) {
+            observer.log().accept("  restoring them now");
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * How far a job is. This is the job's plan in the journal.
+ *
+ * @param rollback whether the remaining steps lead back to Nacos 1.x
+ * @param done the results of the first steps
+ * @param marks what the current step has chosen and done so far
+ * @param paused the Nacos servers whose checks the job may have turned off
+ * @param failures each time that a step stopped the run
+ */
+public record JobProgress(
+        boolean rollback,
+        List<Step> steps,
+        List<StepResult> done,
+        Map<String, String> marks,
+        List<String> paused,
+        List<StepResult> failures) {
+
+    /** The mark with the address that the current step works on. */
+    static final String NODE = "node";
+
+    /**
+     * How a step ended.
+     *
+     * @param node the address that it replaced; empty for other steps
+     * @param summary what its gate saw, or why it failed
+     */
+    public record StepResult(
+            String step, String node, long beganMs, long endedMs, String summary) {}
+
+    static JobProgress of(boolean rollback, List<Step> steps, List<String> paused) {
+        return new JobProgress(rollback, steps, List.of(), Map.of(), paused, List.of());
+    }
+
+    /** The first step that is not done. */
+    public Optional<Step> current() {
+        return steps.stream().skip(done.size()).findFirst();
+    }
+
+    public List<Step> remaining() {
+        return steps.subList(done.size(), steps.size());
+    }
+
+    Optional<String> mark(String key) {
+        return Optional.ofNullable(marks.get(key));
+    }
+
+    JobProgress withMarks(Consumer<Map<String, String>> change) {
+        Map<String, String> changed = new TreeMap<>(marks);
+        change.accept(changed);
+        return new JobProgress(rollback, steps, done, changed, paused, failures);
+    }
+
+    JobProgress withPaused(String address, boolean isPaused) {
+        TreeSet<String> changed = new TreeSet<>(paused);
+        changed.remove(address);
+        if (isPaused) {
+            changed.add(address);
+        }
+        return new JobProgress(rollback, steps, done, marks, List.copyOf(changed), failures);
+    }
+
+    JobProgress withDone(StepResult result) {
+        return new JobProgress(rollback, steps, append(done, result), Map.of(), paused, failures);
+    }
+
+    JobProgress withFailure(StepResult result) {
+        return new JobProgress(rollback, steps, done, marks, paused, append(failures, result));
+    }
+
+    /** The same job with the steps of a rollback in place of the remaining ones. */
+    JobProgress turnedBack(List<Step> back) {
+        List<Step> all = new ArrayList<>(steps.subList(0, done.size()));
+        all.addAll(back);
+        return new JobProgress(true, all, done, Map.of(), paused, failures);
+    }
+
+    private static List<StepResult> append(List<StepResult> results, StepResult result) {
+        return Stream.concat(results.stream(), Stream.of(result)).toList();
+    }
+}

@@ -1,0 +1,143 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.Agreement;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Reads the cluster and waits for it; changes nothing.
+ *
+ * @param log takes the lines of progress
+ */
+public record Observer(UpgradeFile file, Cluster cluster, Ticker ticker, Consumer<String> log) {
+
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final long LOG_INTERVAL_MS = 15_000;
+
+    /** A condition that is waited for. */
+    public interface Check {
+
+        /** Why it does not hold yet; empty once it does. An I/O failure counts as a reason. */
+        List<String> problems() throws IOException, StepFailedException, InterruptedException;
+    }
+
+    public ClusterState state() {
+        return new ClusterState(file.addresses().stream().map(cluster::node).toList());
+    }
+
+    /** Waits for a condition, for as long as a gate may take. */
+    public void await(String what, Check check) throws StepFailedException, InterruptedException {
+        await(what, file.times().gate(), check);
+    }
+
+    void await(String what, Duration limit, Check check)
+            throws StepFailedException, InterruptedException {
+        List<String> problems = poll(what, limit, check);
+        if (!problems.isEmpty()) {
+            throw new StepFailedException(
+                    "waited " + limit.toSeconds() + " s for " + what, problems);
+        }
+    }
+
+    /** Waits until the cluster's state has no problems, and returns that state. */
+    ClusterState awaitState(String what, Function<ClusterState, List<String>> problems)
+            throws StepFailedException, InterruptedException {
+        List<ClusterState> last = new ArrayList<>();
+        await(
+                what,
+                () -> {
+                    last.clear();
+                    last.add(state());
+                    return problems.apply(last.get(0));
+                });
+        return last.get(0);
+    }
+
+    /** Repeats a check until it holds or the time is up, and returns its last problems. */
+    List<String> poll(String what, Duration limit, Check check)
+            throws StepFailedException, InterruptedException {
+        long began = ticker.nowMs();
+        long logged = began;
+        for (int attempt = 1; ; attempt++) {
+            List<String> problems;
+            try {
+                problems = check.problems();
+            } catch (IOException e) {
+                problems = List.of(String.valueOf(e.getMessage()));
+            }
+            long now = ticker.nowMs();
+            // one reading of a large cluster can outlast the limit, and proves no difference
+            if (problems.isEmpty() || (now - began >= limit.toMillis() && attempt >= 3)) {
+                return problems;
+            }
+            if (now - logged >= LOG_INTERVAL_MS) {
+                logged = now;
+                log.accept(
+                        "  waiting for %s (%d of %d s): %s"
+                                .formatted(
+                                        what,
+                                        (now - began) / 1000,
+                                        limit.toSeconds(),
+                                        problems.get(0)));
+            }
+            ticker.pause(POLL);
+        }
+    }
+
+    /** Reads what each of these nodes shows. */
+    SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
+        SortedMap<String, Inventory> reading = new TreeMap<>();
+        for (String address : addresses) {
+            reading.put(address, cluster.inventory(address));
+        }
+        return reading;
+    }
+
+    /**
+     * A check that all nodes hold the same records and list the same instances of a baseline.
+     *
+     * @param further finds other problems in each reading
+     */
+    Check agreement(Baseline before, Function<Map<String, Inventory>, List<String>> further) {
+        List<Agreement> state = new ArrayList<>(List.of(Agreement.UNREAD));
+        return () -> {
+            SortedMap<String, Inventory> reading = inventories(file.addresses());
+            state.set(0, state.get(0).after(reading, before));
+            List<String> problems = new ArrayList<>(state.get(0).problems());
+            problems.addAll(further.apply(reading));
+            return problems;
+        };
+    }
+
+    /** The other jobs that the cluster's lock names at any node that answers. */
+    List<String> otherDrivers(String ownJob) {
+        TreeSet<String> others = new TreeSet<>();
+        for (String address : file.addresses()) {
+            try {
+                cluster.read(address, Canary.LOCK).ifPresent(others::add);
+            } catch (IOException down) {
+                // every node has a copy, so the others tell
+            }
+        }
+        return others.stream()
+                .filter(holder -> !holder.startsWith(ownJob + " "))
+                .map(
+                        holder ->
+                                ("job %s is upgrading this cluster. Go on with it there; if it is"
+                                                + " abandoned, add --take-over")
+                                        .formatted(holder))
+                .toList();
+    }
+}

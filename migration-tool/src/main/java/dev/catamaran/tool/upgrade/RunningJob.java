@@ -1,0 +1,191 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A job's progress, and the commands whose effects must survive a kill: each is marked in the store
+ * before and after it runs, so that a resumed step neither skips nor wrongly repeats it.
+ */
+final class RunningJob {
+
+    private static final String BEGUN = "begun";
+    private static final String DONE = "done";
+    private static final String NO_ANSWER = "no answer";
+
+    private final Observer observer;
+    private final CommandRunner commands;
+    private final JobStore store;
+    private JobProgress progress;
+
+    RunningJob(Observer observer, CommandRunner commands, JobStore store, JobProgress progress) {
+        this.observer = observer;
+        this.commands = commands;
+        this.store = store;
+        this.progress = progress;
+    }
+
+    JobProgress progress() {
+        return progress;
+    }
+
+    JobStore store() {
+        return store;
+    }
+
+    void update(UnaryOperator<JobProgress> change) throws IOException {
+        JobProgress changed = change.apply(progress);
+        store.save(changed);
+        progress = changed;
+    }
+
+    Optional<String> mark(String key) {
+        return progress.mark(key);
+    }
+
+    void setMark(String key, String value) throws IOException {
+        update(now -> now.withMarks(marks -> marks.put(key, value)));
+    }
+
+    void clearMark(String key) throws IOException {
+        update(now -> now.withMarks(marks -> marks.remove(key)));
+    }
+
+    /** Forgets the commands that this step has run for a node. */
+    void forgetCommands(String address) throws IOException {
+        update(
+                now ->
+                        now.withMarks(
+                                marks ->
+                                        marks.keySet()
+                                                .removeIf(key -> key.endsWith(" " + address))));
+    }
+
+    boolean hasRun(CommandName name, String address) {
+        return mark(key(name, address)).equals(Optional.of(DONE));
+    }
+
+    private static String key(CommandName name, String address) {
+        return name.key() + " " + address;
+    }
+
+    /** Runs a command, if the file has it, unless this step has already run it to its end. */
+    void once(CommandName name, String address)
+            throws IOException, StepFailedException, InterruptedException {
+        if (observer.file().commands().containsKey(name) && !hasRun(name, address)) {
+            begin(name, address);
+            run(name, address);
+            setMark(key(name, address), DONE);
+        }
+    }
+
+    /** An interrupt does not end a call to a server, and no command may begin after one. */
+    private void begin(CommandName name, String address) throws IOException, InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        setMark(key(name, address), BEGUN);
+    }
+
+    private void run(CommandName name, String address)
+            throws StepFailedException, InterruptedException {
+        observer.log().accept("  " + name.key() + " " + address);
+        commands.run(name, address);
+    }
+
+    /** Stops a server, and waits until it no longer answers. */
+    void stop(CommandName name, String address, Software stopped)
+            throws IOException, StepFailedException, InterruptedException {
+        if (!hasRun(name, address)) {
+            begin(name, address);
+            stopIfRunning(name, address, !observer.cluster().node(address).runs(Software.NONE));
+            observer.await(
+                    "%s to stop at %s".formatted(stopped.title(), address),
+                    observer.file().times().command(),
+                    () -> {
+                        NodeState node = observer.cluster().node(address);
+                        return node.runs(stopped) || node.runs(Software.UNKNOWN)
+                                ? List.of("it still answers. Does a supervisor restart it?")
+                                : List.of();
+                    });
+            setMark(key(name, address), DONE);
+        }
+    }
+
+    /** Many stop scripts fail when nothing runs, which is no failure of the step. */
+    void stopIfRunning(CommandName name, String address, boolean answers)
+            throws StepFailedException, InterruptedException {
+        try {
+            run(name, address);
+        } catch (StepFailedException failed) {
+            if (answers) {
+                throw failed;
+            }
+            observer.log().accept("  that failed, but nothing answered at " + address + " before");
+        }
+    }
+
+    /**
+     * Starts a server unless it answers or is still starting.
+     *
+     * @param stop ends what is left of an attempt that never answered
+     * @param answers whether the server has opened its port
+     */
+    void start(CommandName name, CommandName stop, String address, Observer.Check answers)
+            throws IOException, StepFailedException, InterruptedException {
+        String key = key(name, address);
+        if (answers.problems().isEmpty() || hasRun(name, address)) {
+            return;
+        }
+        if (mark(key).equals(Optional.of(BEGUN))
+                && observer.poll("an earlier start of " + address, startLimit(), answers)
+                        .isEmpty()) {
+            return;
+        }
+        if (mark(key).isPresent()) {
+            stopIfRunning(stop, address, false);
+        }
+        try {
+            once(name, address);
+        } catch (StepFailedException failed) {
+            setMark(key, NO_ANSWER);
+            throw failed;
+        }
+    }
+
+    /** Waits for a started server to answer; if it does not, the next run starts it again. */
+    void awaitStart(CommandName name, String address, Observer.Check answers)
+            throws IOException, StepFailedException, InterruptedException {
+        List<String> problems = observer.poll(address + " to answer", startLimit(), answers);
+        if (!problems.isEmpty()) {
+            setMark(key(name, address), NO_ANSWER);
+            throw new StepFailedException(
+                    "%s did not come back within %d s of %s. Read the server's log"
+                            .formatted(address, startLimit().toSeconds(), name.key()),
+                    problems);
+        }
+    }
+
+    /** A check that this software answers at an address. */
+    Observer.Check answersAs(Software software, String address) {
+        return () -> {
+            NodeState node = observer.cluster().node(address);
+            if (node.runs(software)) {
+                return List.of();
+            }
+            return node.problems().isEmpty()
+                    ? List.of(node.software().title() + " answers, not " + software.title())
+                    : node.problems();
+        };
+    }
+
+    private Duration startLimit() {
+        return observer.file().times().start();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.catamaran.tool.upgrade.file;
+
+import java.util.Locale;
+
+/** The commands that an operator gives the driver, in the order of their first use. */
+public enum CommandName {
+    CHECK_NODE(Target.NODE, Need.OPTIONAL),
+    BACKUP_DATABASE(Target.FIRST_NODE, Need.OPTIONAL),
+    SCHEMA(Target.FIRST_NODE, Need.OPTIONAL),
+    START_COMPANION(Target.COMPANION, Need.WITH_COMPANION),
+    STOP_NACOS1(Target.NODE, Need.ALWAYS),
+    BACKUP_HOME(Target.NODE, Need.OPTIONAL),
+    PREPARE_CATAMARAN(Target.NODE, Need.OPTIONAL),
+    START_CATAMARAN(Target.NODE, Need.ALWAYS),
+    STOP_CATAMARAN(Target.NODE, Need.ALWAYS),
+    PREPARE_NACOS2(Target.NODE, Need.OPTIONAL),
+    START_NACOS2(Target.NODE, Need.ALWAYS),
+    STOP_NACOS2(Target.NODE, Need.ALWAYS),
+    STOP_COMPANION(Target.COMPANION, Need.WITH_COMPANION),
+    // required from the start: an emergency is no time to write the rollback's commands
+    PACK_RECORDS(Target.NODE, Need.ALWAYS),
+    UNPACK_RECORDS(Target.NODE, Need.ALWAYS),
+    PREPARE_NACOS1(Target.NODE, Need.ALWAYS),
+    START_NACOS1(Target.NODE, Need.ALWAYS);
+
+    /** Whose variables fill the command's placeholders. */
+    enum Target {
+        NODE,
+        FIRST_NODE,
+        COMPANION
+    }
+
+    enum Need {
+        ALWAYS,
+        WITH_COMPANION,
+        OPTIONAL
+    }
+
+    final Target target;
+    final Need need;
+
+    CommandName(Target target, Need need) {
+        this.target = target;
+        this.need = need;
+    }
+
+    /** Its key in the file. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,86 @@
+package dev.catamaran.tool.upgrade.file;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The operator's description of one upgrade.
+ *
+ * @param companion empty for a cluster that uses neither configuration nor logins
+ * @param commands for each name, the argument lists that are run one after the other
+ */
+public record UpgradeFile(
+        List<Node> nodes,
+        Optional<Node> companion,
+        String contextPath,
+        Times times,
+        AllowedMissing allowedMissing,
+        Map<CommandName, List<List<String>>> commands) {
+
+    /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
+    static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{([a-z][a-z0-9_-]*)}");
+
+    /**
+     * How long the driver waits.
+     *
+     * @param soak in JRAFT, before FINALIZED
+     * @param settle after a replaced server is ready, before the next change
+     * @param command for a command to end
+     * @param start for a started server to answer
+     * @param gate for each condition of a gate
+     */
+    public record Times(
+            Duration soak, Duration settle, Duration command, Duration start, Duration gate) {
+
+        public static final Times DEFAULT =
+                new Times(
+                        Duration.ofMinutes(10),
+                        Duration.ofSeconds(30),
+                        Duration.ofMinutes(5),
+                        Duration.ofMinutes(5),
+                        Duration.ofMinutes(5));
+    }
+
+    /** The percentage of instances that may disappear during one step, as applications end. */
+    public record AllowedMissing(double ephemeral, double persistent) {
+
+        public static final AllowedMissing DEFAULT = new AllowedMissing(10, 0);
+        public static final AllowedMissing ALL = new AllowedMissing(100, 100);
+    }
+
+    public UpgradeFile {
+        nodes = List.copyOf(nodes);
+        commands = Map.copyOf(commands);
+    }
+
+    public List<String> addresses() {
+        return nodes.stream().map(Node::address).toList();
+    }
+
+    /** The argument lists of a command, filled in for one address; empty if it is not given. */
+    public List<List<String>> arguments(CommandName name, String address) {
+        Node node =
+                nodes.stream()
+                        .filter(one -> one.address().equals(address))
+                        .findFirst()
+                        .or(() -> companion)
+                        .orElseThrow();
+        Map<String, String> values = node.placeholders(companion.map(Node::address).orElse(""));
+        return commands.getOrDefault(name, List.of()).stream()
+                .map(list -> list.stream().map(argument -> fill(argument, values)).toList())
+                .toList();
+    }
+
+    private static String fill(String argument, Map<String, String> values) {
+        return PLACEHOLDER
+                .matcher(argument)
+                .replaceAll(
+                        found ->
+                                Matcher.quoteReplacement(
+                                        values.getOrDefault(found.group(1), found.group())));
+    }
+}

@@ -1,0 +1,287 @@
+package dev.catamaran.tool.upgrade.file;
+
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import dev.catamaran.tool.upgrade.file.UpgradeFile.Times;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an upgrade file and checks all of it, so that no mistake shows up halfway through. */
+public final class UpgradeFileReader {
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int MIN_NODES = 3;
+    private static final List<String> KEYS =
+            List.of(
+                    "nodes",
+                    "companion",
+                    "context-path",
+                    "soak",
+                    "settle",
+                    "timeouts",
+                    "allow-missing",
+                    "commands");
+    private static final List<String> DERIVED = List.of("ip", "port", "companion");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) ?([smhd])");
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?) ?%");
+
+    private UpgradeFileReader() {}
+
+    public static UpgradeFile read(Path file) throws IOException, InvalidFileException {
+        if (!Files.exists(file) || Files.isDirectory(file)) {
+            throw new InvalidFileException(
+                    file + " is not a file. Write one with: catamaran upgrade init");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new InvalidFileException(
+                        file + " is larger than 1 MiB, so it is not an upgrade file.");
+            }
+            return parse(file.toString(), SavedText.decode(bytes));
+        }
+    }
+
+    /** Parses the text of a file; {@code name} is for messages. */
+    public static UpgradeFile parse(String name, String text) throws InvalidFileException {
+        YamlValue root = YamlValue.parse(name, text);
+        Map<String, YamlValue> keys = root.map(KEYS);
+        List<Node> nodes = nodes(required(root, keys, "nodes", "List the cluster's servers."));
+        Optional<Node> companion =
+                companion(
+                        required(
+                                root,
+                                keys,
+                                "companion",
+                                "Give its address, or none if the cluster uses neither"
+                                        + " configuration nor logins."),
+                        nodes);
+        return new UpgradeFile(
+                nodes,
+                companion,
+                contextPath(keys.get("context-path")),
+                times(keys),
+                allowedMissing(keys.get("allow-missing")),
+                commands(
+                        required(root, keys, "commands", "catamaran upgrade init writes examples."),
+                        nodes,
+                        companion));
+    }
+
+    private static YamlValue required(
+            YamlValue parent, Map<String, YamlValue> keys, String key, String advice)
+            throws InvalidFileException {
+        YamlValue value = keys.get(key);
+        if (value == null) {
+            throw parent.wrong("the key " + key + " is missing. " + advice);
+        }
+        return value;
+    }
+
+    private static List<Node> nodes(YamlValue list) throws InvalidFileException {
+        List<Node> nodes = new ArrayList<>();
+        for (YamlValue item : list.list("a list of servers, such as: - address: 10.0.0.1:8848")) {
+            nodes.add(node(item, nodes));
+        }
+        if (nodes.size() < MIN_NODES) {
+            throw list.wrong(
+                    "a cluster needs three servers to go on while one is replaced. List all of"
+                            + " them; for a smaller one, see catamaran plan.");
+        }
+        return nodes;
+    }
+
+    private static Optional<Node> companion(YamlValue value, List<Node> nodes)
+            throws InvalidFileException {
+        boolean none = !value.isMap() && value.text().equalsIgnoreCase("none");
+        return none ? Optional.empty() : Optional.of(node(value, nodes));
+    }
+
+    private static Node node(YamlValue item, List<Node> others) throws InvalidFileException {
+        Map<String, YamlValue> keys = item.isMap() ? item.map() : Map.of("address", item);
+        YamlValue written = required(item, keys, "address", "Write it as in cluster.conf.");
+        String text = written.text();
+        Optional<Member> member =
+                Member.parse(text).filter(parsed -> !parsed.host().startsWith("-"));
+        if (member.isEmpty()) {
+            throw written.wrong(
+                    "'%s' is not an address. Write HOST:PORT as in cluster.conf."
+                            .formatted(YamlValue.visible(text)));
+        }
+        String address = member.get().toString();
+        if (others.stream().anyMatch(other -> other.address().equals(address))) {
+            throw written.wrong(address + " is a node already. Each address stands once.");
+        }
+        Map<String, String> variables = new HashMap<>();
+        for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
+            if (DERIVED.contains(key.getKey())
+                    || !UpgradeFile.PLACEHOLDER.matcher("{" + key.getKey() + "}").matches()) {
+                throw key.getValue()
+                        .wrong(
+                                "a variable's name has lower-case letters, digits, - and _, and is"
+                                        + " not ip, port or companion. Rename it.");
+            }
+            String value = key.getValue().text();
+            if (value.isEmpty()) {
+                throw key.getValue().wrong("the variable has no value. Give it one.");
+            }
+            variables.put(key.getKey(), value);
+        }
+        variables.remove("address");
+        return new Node(address, variables);
+    }
+
+    private static String contextPath(@Nullable YamlValue value) throws InvalidFileException {
+        if (value == null) {
+            return "/nacos";
+        }
+        if (!value.text().matches("/[\\w./-]*")) {
+            throw value.wrong("expected a path such as /nacos, or / for the root.");
+        }
+        return value.text().replaceAll("/+$", "");
+    }
+
+    private static Times times(Map<String, YamlValue> keys) throws InvalidFileException {
+        YamlValue section = keys.get("timeouts");
+        Map<String, YamlValue> timeouts =
+                section == null ? Map.of() : section.map(List.of("command", "start", "gate"));
+        for (YamlValue timeout : timeouts.values()) {
+            if (duration(timeout, Duration.ZERO).isZero()) {
+                throw timeout.wrong("a timeout of zero fails at once. Write 1s or more.");
+            }
+        }
+        return new Times(
+                duration(keys.get("soak"), Times.DEFAULT.soak()),
+                duration(keys.get("settle"), Times.DEFAULT.settle()),
+                duration(timeouts.get("command"), Times.DEFAULT.command()),
+                duration(timeouts.get("start"), Times.DEFAULT.start()),
+                duration(timeouts.get("gate"), Times.DEFAULT.gate()));
+    }
+
+    private static Duration duration(@Nullable YamlValue value, Duration otherwise)
+            throws InvalidFileException {
+        if (value == null) {
+            return otherwise;
+        }
+        Matcher written = DURATION.matcher(value.text());
+        if (!written.matches()) {
+            throw value.wrong(
+                    "'%s' is not a duration. Write a whole number with s, m, h or d, such as 30s."
+                            .formatted(YamlValue.visible(value.text())));
+        }
+        long amount = Long.parseLong(written.group(1));
+        return switch (written.group(2)) {
+            case "s" -> Duration.ofSeconds(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            case "h" -> Duration.ofHours(amount);
+            default -> Duration.ofDays(amount);
+        };
+    }
+
+    private static AllowedMissing allowedMissing(@Nullable YamlValue section)
+            throws InvalidFileException {
+        Map<String, YamlValue> keys =
+                section == null ? Map.of() : section.map(List.of("ephemeral", "persistent"));
+        return new AllowedMissing(
+                percent(keys.get("ephemeral"), AllowedMissing.DEFAULT.ephemeral()),
+                percent(keys.get("persistent"), AllowedMissing.DEFAULT.persistent()));
+    }
+
+    private static double percent(@Nullable YamlValue value, double otherwise)
+            throws InvalidFileException {
+        if (value == null) {
+            return otherwise;
+        }
+        Matcher written = PERCENT.matcher(value.text());
+        if (!written.matches() || Double.parseDouble(written.group(1)) > 100) {
+            throw value.wrong(
+                    "'%s' is not a percentage. Write 0%% to 100%%."
+                            .formatted(YamlValue.visible(value.text())));
+        }
+        return Double.parseDouble(written.group(1));
+    }
+
+    private static Map<CommandName, List<List<String>>> commands(
+            YamlValue section, List<Node> nodes, Optional<Node> companion)
+            throws InvalidFileException {
+        Map<String, YamlValue> keys =
+                section.map(Stream.of(CommandName.values()).map(CommandName::key).toList());
+        String companionAddress = companion.map(Node::address).orElse("");
+        Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
+        for (CommandName name : CommandName.values()) {
+            boolean needed =
+                    name.need == CommandName.Need.ALWAYS
+                            || (name.need == CommandName.Need.WITH_COMPANION
+                                    && companion.isPresent());
+            if (needed || keys.containsKey(name.key())) {
+                List<Node> targets =
+                        switch (name.target) {
+                            case NODE -> nodes;
+                            case FIRST_NODE -> nodes.subList(0, 1);
+                            case COMPANION -> companion.stream().toList();
+                        };
+                YamlValue value =
+                        required(
+                                section,
+                                keys,
+                                name.key(),
+                                "catamaran upgrade init writes an example.");
+                commands.put(name, argumentLists(value, targets, companionAddress));
+            }
+        }
+        return commands;
+    }
+
+    private static List<List<String>> argumentLists(
+            YamlValue command, List<Node> targets, String companion) throws InvalidFileException {
+        String expected =
+                "a list of arguments, such as [systemctl, stop, nacos], or a list of such lists";
+        List<YamlValue> items = command.list(expected);
+        List<List<String>> lists = new ArrayList<>();
+        for (YamlValue list : items.get(0).isList() ? items : List.of(command)) {
+            List<String> arguments = new ArrayList<>();
+            for (YamlValue argument : list.list(expected)) {
+                checkPlaceholders(argument, targets, companion);
+                arguments.add(argument.text());
+            }
+            if (arguments.get(0).isBlank()) {
+                throw list.wrong("the first argument is empty. Name the program there.");
+            }
+            lists.add(List.copyOf(arguments));
+        }
+        return List.copyOf(lists);
+    }
+
+    private static void checkPlaceholders(YamlValue argument, List<Node> targets, String companion)
+            throws InvalidFileException {
+        Matcher found = UpgradeFile.PLACEHOLDER.matcher(argument.text());
+        while (found.find()) {
+            for (Node target : targets) {
+                Map<String, String> known = target.placeholders(companion);
+                if (!known.containsKey(found.group(1))) {
+                    throw argument.wrong(
+                            "%s has no value for %s, which has %s. Add it there, or correct it."
+                                    .formatted(
+                                            found.group(),
+                                            target.address(),
+                                            String.join(", ", new TreeSet<>(known.keySet()))));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.catamaran.tool.upgrade.file;
+
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.reader.ReaderException;
+
+/**
+ * A value in a YAML file that knows its line and key. Scalars stay as they were written, so an
+ * argument such as {@code 010} or {@code no} is never turned into a number or a boolean.
+ */
+record YamlValue(String file, int line, String key, Node node) {
+
+    private static final int MAX_ALIASES = 1_000;
+
+    static YamlValue parse(String file, String text) throws InvalidFileException {
+        LoaderOptions options = new LoaderOptions();
+        options.setMaxAliasesForCollections(MAX_ALIASES);
+        try {
+            Node root = new Yaml(options).compose(new StringReader(text));
+            if (root == null) {
+                throw new InvalidFileException(
+                        file + " is empty. Write one with: catamaran upgrade init");
+            }
+            return new YamlValue(file, lineOf(root), "", root);
+        } catch (MarkedYAMLException e) {
+            Mark at = e.getProblemMark();
+            String within =
+                    e.getContextMark() == null
+                            ? ""
+                            : " (%s, from line %d)"
+                                    .formatted(e.getContext(), e.getContextMark().getLine() + 1);
+            throw new InvalidFileException(
+                    ("%s line %d, column %d: %s%s. Indent with spaces, and put quotes around"
+                                    + " arguments that hold braces, commas or colons.")
+                            .formatted(
+                                    file,
+                                    at.getLine() + 1,
+                                    at.getColumn() + 1,
+                                    e.getProblem(),
+                                    within));
+        } catch (ReaderException e) {
+            int at = Math.max(0, text.indexOf(e.getCodePoint()));
+            throw new InvalidFileException(
+                    "%s line %d: the character U+%04X is not allowed in YAML. Remove it."
+                            .formatted(
+                                    file,
+                                    text.substring(0, at).split("\n", -1).length,
+                                    e.getCodePoint()));
+        } catch (YAMLException e) {
+            throw new InvalidFileException(file + " cannot be read as YAML: " + e.getMessage());
+        }
+    }
+
+    private static int lineOf(Node node) {
+        return node.getStartMark().getLine() + 1;
+    }
+
+    InvalidFileException wrong(String why) {
+        return new InvalidFileException(
+                "%s line %d%s: %s".formatted(file, line, key.isEmpty() ? "" : ", " + key, why));
+    }
+
+    boolean isList() {
+        return node instanceof SequenceNode;
+    }
+
+    boolean isMap() {
+        return node instanceof MappingNode;
+    }
+
+    String text() throws InvalidFileException {
+        if (node instanceof ScalarNode scalar) {
+            return scalar.getValue();
+        }
+        throw wrong(
+                isMap()
+                        ? "expected one value. Put quotes around text with braces or colons, as in"
+                                + " \"{host}\"."
+                        : "expected one value, not a list.");
+    }
+
+    List<YamlValue> list(String expected) throws InvalidFileException {
+        if (!(node instanceof SequenceNode sequence) || sequence.getValue().isEmpty()) {
+            throw wrong("expected " + expected + ".");
+        }
+        List<YamlValue> items = new ArrayList<>();
+        for (Node item : sequence.getValue()) {
+            items.add(new YamlValue(file, lineOf(item), key, item));
+        }
+        return items;
+    }
+
+    /** The entries of a mapping with any keys. */
+    Map<String, YamlValue> map() throws InvalidFileException {
+        if (!(node instanceof MappingNode mapping)) {
+            throw wrong("expected lines of the form KEY: VALUE.");
+        }
+        Map<String, YamlValue> entries = new LinkedHashMap<>();
+        for (NodeTuple entry : mapping.getValue()) {
+            int at = lineOf(entry.getKeyNode());
+            String name = new YamlValue(file, at, key, entry.getKeyNode()).text();
+            String path = key.isEmpty() ? name : key + "." + name;
+            YamlValue value = new YamlValue(file, at, visible(path), entry.getValueNode());
+            YamlValue earlier = entries.put(name, value);
+            if (earlier != null) {
+                throw value.wrong("this key is also on line " + earlier.line() + ". Keep one.");
+            }
+        }
+        return entries;
+    }
+
+    /** The entries of a mapping in which any other key is a mistake. */
+    Map<String, YamlValue> map(Collection<String> known) throws InvalidFileException {
+        Map<String, YamlValue> entries = map();
+        for (Map.Entry<String, YamlValue> entry : entries.entrySet()) {
+            if (!known.contains(entry.getKey())) {
+                throw entry.getValue()
+                        .wrong("unknown key. The keys here are " + String.join(", ", known) + ".");
+            }
+        }
+        return entries;
+    }
+
+    /** Names the characters that an editor does not show. */
+    static String visible(String text) {
+        StringBuilder shown = new StringBuilder();
+        text.codePoints()
+                .forEach(
+                        point -> {
+                            boolean hidden =
+                                    Character.isISOControl(point)
+                                            || Character.getType(point) == Character.FORMAT
+                                            || (Character.isSpaceChar(point) && point != ' ');
+                            shown.append(
+                                    hidden
+                                            ? "<U+%04X>".formatted(point)
+                                            : Character.toString(point));
+                        });
+        return shown.toString();
+    }
+}

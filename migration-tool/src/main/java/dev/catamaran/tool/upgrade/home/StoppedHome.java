@@ -1,0 +1,238 @@
+package dev.catamaran.tool.upgrade.home;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.companion.CompanionRefusal;
+import dev.catamaran.tool.companion.SuccessorSettings;
+import dev.catamaran.tool.home.DurableFiles;
+import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.home.HomeLayout;
+import dev.catamaran.tool.home.HomeLocks;
+import dev.catamaran.tool.rebuild.Member;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The home of a stopped server, made ready for the next one. Each operation can be repeated, also
+ * after a kill, and moves files aside instead of deleting them. Each returns what it did.
+ */
+public final class StoppedHome {
+
+    private static final String STATE = "upgrade.state";
+    private static final String ATTEMPT = "attempt-";
+
+    private final HomeLayout layout;
+
+    private StoppedHome(HomeLayout layout) {
+        this.layout = layout;
+    }
+
+    /** Opens a home that no server uses. */
+    public static StoppedHome at(Path home) throws IOException, HomeRefusal {
+        if (!Files.isDirectory(home.resolve("data")) && !Files.isDirectory(home.resolve("conf"))) {
+            throw new HomeRefusal(
+                    home + " is not a server's home. Name the folder that holds conf and data.");
+        }
+        HomeLayout layout = HomeLayout.of(home);
+        Optional<HomeLocks.Attempt.InUse> lock = HomeLocks.look(layout);
+        if (lock.isPresent()) {
+            throw new HomeRefusal(
+                    ("a server still uses %s: it holds %s. The stop command must return only when"
+                                    + " the process has ended.")
+                            .formatted(home, lock.get().file()));
+        }
+        return new StoppedHome(layout);
+    }
+
+    /** The files of Nacos 1.3.1 and 1.3.2 lack the records, so a member starts without them. */
+    public String forCatamaran() throws IOException {
+        boolean lossy;
+        try (Stream<Path> files =
+                Files.isDirectory(layout.naming()) ? Files.walk(layout.naming()) : Stream.of()) {
+            lossy = files.anyMatch(file -> file.toString().endsWith(".datum"));
+        }
+        if (!lossy
+                || layout.groups().contains("naming_persistent_service")
+                || Files.exists(layout.own().resolve("home.json"))) {
+            return "A member can start on this home as it is.";
+        }
+        Path aside = unused(layout.own(), "nacos-1.3-");
+        List<Path> moved = new ArrayList<>(children(layout.data()));
+        moved.removeAll(List.of(layout.own(), layout.naming()));
+        // last, so that a repetition after a kill still recognises the home
+        moved.add(layout.naming());
+        moveInto(aside, moved);
+        return "The data of Nacos 1.3 is now in " + aside + "; the leader will send the records.";
+    }
+
+    /** Nacos 1.x cannot read Catamaran's raft logs, and a later attempt must not find them. */
+    public String forNacos1() throws IOException, HomeRefusal {
+        requireNotFinalized();
+        List<Path> moved = new ArrayList<>();
+        for (String group : layout.groups()) {
+            if (group.equals("catamaran_transition") || group.startsWith("naming_")) {
+                moved.add(layout.raft().resolve(group));
+            }
+        }
+        children(layout.data()).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(STATE))
+                .forEach(moved::add);
+        if (Files.exists(layout.own())) {
+            moved.add(layout.own());
+        }
+        if (moved.isEmpty()) {
+            return "Nacos 1.x can start on this home as it is.";
+        }
+        Path aside = unused(layout.data(), ATTEMPT);
+        moveInto(aside, moved);
+        return "Catamaran's state and the raft logs are now in " + aside + ".";
+    }
+
+    /** Writes the 1.x records as an archive. */
+    public void pack(OutputStream out) throws IOException, HomeRefusal {
+        String phase = phase().orElse(Phase.LEGACY.name());
+        if (!phase.equals(Phase.LEGACY.name())) {
+            throw new HomeRefusal(
+                    ("%s was stopped in %s, so its 1.x files may lack writes. Start the members and"
+                                    + " go down to LEGACY first.")
+                            .formatted(layout.home(), phase));
+        }
+        if (!Files.isDirectory(layout.naming())) {
+            throw new HomeRefusal(layout.naming() + " does not exist. Name the leader's home.");
+        }
+        RecordArchive.write(layout.naming(), out);
+    }
+
+    /** Replaces the 1.x records with those of an archive, once it has arrived whole. */
+    public String unpack(InputStream in) throws IOException, HomeRefusal {
+        requireNotFinalized();
+        Path incoming = layout.data().resolve("naming-incoming");
+        HomeCopy.remove(incoming);
+        Files.createDirectories(incoming);
+        try {
+            Path records = incoming.resolve("naming");
+            int files = RecordArchive.extract(in, incoming.resolve("archive.zip"), records);
+            DurableFiles.syncTree(records);
+            String kept = "";
+            if (Files.exists(layout.naming())) {
+                Path aside = unused(layout.data(), ATTEMPT);
+                moveInto(aside, List.of(layout.naming()));
+                kept = " The earlier ones are in " + aside + ".";
+            }
+            moveInto(layout.data(), List.of(records));
+            return "%s now has the leader's %d files.%s".formatted(layout.naming(), files, kept);
+        } finally {
+            HomeCopy.remove(incoming);
+        }
+    }
+
+    /** Gives an unpacked Nacos 2.x this home's address, member list, database, logins and data. */
+    public String forNacos2(Path nacos, Member address, Map<String, String> environment)
+            throws IOException, HomeRefusal {
+        Path target = nacos.toAbsolutePath().normalize();
+        Path data = target.resolve("data");
+        boolean handedOver =
+                Files.isRegularFile(data.resolve(STATE))
+                        && (!Files.exists(layout.data()) || Files.isSameFile(data, layout.data()));
+        Optional<String> phase = handedOver ? phaseIn(data) : phase();
+        if (!phase.equals(Optional.of(Phase.FINALIZED.name()))) {
+            throw new HomeRefusal(
+                    layout.home()
+                            + " is not the home of a FINALIZED member, so Nacos 2.x would start"
+                            + " without its records. Finalize the cluster first.");
+        }
+        if (!handedOver && !children(data).isEmpty()) {
+            throw new HomeRefusal(
+                    data + " holds data already. Move it away, or unpack Nacos 2.x again.");
+        }
+        if (!Files.isRegularFile(layout.clusterConf())) {
+            throw new HomeRefusal(
+                    layout.clusterConf() + " is missing. Write the member list into it.");
+        }
+        try {
+            SuccessorSettings.write(target, layout.home(), address, environment);
+        } catch (CompanionRefusal refusal) {
+            throw new HomeRefusal(String.valueOf(refusal.getMessage()));
+        }
+        DurableFiles.replace(
+                target.resolve("conf/cluster.conf"), Files.readAllBytes(layout.clusterConf()));
+        if (!handedOver) {
+            handOver(data);
+        }
+        return "Nacos 2.x in " + target + " has this node's settings and data.";
+    }
+
+    /** Data on a volume of its own stays there, behind a link. */
+    private void handOver(Path data) throws IOException {
+        Files.deleteIfExists(data);
+        Path own = layout.home().resolve("data");
+        try {
+            if (Files.isSymbolicLink(own)) {
+                Files.createSymbolicLink(data, layout.data());
+            } else {
+                Files.move(own, data, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (AtomicMoveNotSupportedException otherFileSystem) {
+            Files.createSymbolicLink(data, layout.data());
+        }
+        DurableFiles.sync(data.resolveSibling("."));
+    }
+
+    private void requireNotFinalized() throws IOException, HomeRefusal {
+        if (phase().equals(Optional.of(Phase.FINALIZED.name()))) {
+            throw new HomeRefusal(
+                    layout.home()
+                            + " is FINALIZED, so its records are only in the 2.x store. catamaran"
+                            + " migrate can carry them to a new 1.x cluster.");
+        }
+    }
+
+    private Optional<String> phase() throws IOException {
+        return phaseIn(layout.data());
+    }
+
+    private static Optional<String> phaseIn(Path data) throws IOException {
+        Path state = data.resolve(STATE);
+        return Files.isRegularFile(state)
+                ? Optional.ofNullable(
+                        NacosProperties.parse(Files.readAllBytes(state)).get("catamaran.phase"))
+                : Optional.empty();
+    }
+
+    private static List<Path> children(Path folder) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
+            return files.sorted().toList();
+        }
+    }
+
+    private static Path unused(Path parent, String prefix) {
+        int number = 1;
+        while (Files.exists(parent.resolve(prefix + number), LinkOption.NOFOLLOW_LINKS)) {
+            number++;
+        }
+        return parent.resolve(prefix + number);
+    }
+
+    private static void moveInto(Path folder, List<Path> files) throws IOException {
+        DurableFiles.folder(folder);
+        for (Path file : files) {
+            Files.move(
+                    file,
+                    folder.resolve(String.valueOf(file.getFileName())),
+                    StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(file.resolveSibling("."));
+        }
+        DurableFiles.sync(folder);
+    }
+}

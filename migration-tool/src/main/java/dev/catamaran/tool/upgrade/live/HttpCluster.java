@@ -1,0 +1,178 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.tool.cluster.AdminClient;
+import dev.catamaran.tool.cluster.Order;
+import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.LiveServer;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.ServerCall;
+import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.Cluster;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A running cluster, reached over HTTP. Used by one thread. */
+public final class HttpCluster implements Cluster, AutoCloseable {
+
+    /** The driver repeats a whole reading, so a single call need not wait long. */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
+    private static final String SWITCHES = "/v1/ns/operator/switches";
+
+    record Finding(String check, String evidence, String advice) {}
+
+    private interface Call<T> {
+        T at(NodeReader node) throws IOException;
+    }
+
+    private final String contextPath;
+    private final Credentials credentials;
+    private final String adminToken;
+    private final Map<String, NodeReader> nodes = new HashMap<>();
+    private final Set<String> namespaces = new HashSet<>();
+
+    /**
+     * Connects to nobody yet.
+     *
+     * @param adminToken for the members' admin API; empty to use the login there too
+     */
+    public HttpCluster(String contextPath, Credentials credentials, String adminToken) {
+        this.contextPath = contextPath;
+        this.credentials = credentials;
+        this.adminToken = adminToken;
+    }
+
+    private NodeReader reader(String address) {
+        return nodes.computeIfAbsent(
+                address,
+                key -> {
+                    ServerAddress url = new ServerAddress("http://" + key, contextPath);
+                    LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
+                    return new NodeReader(
+                            key,
+                            new LiveServer(url, Credentials.NONE, PATIENCE),
+                            server,
+                            new AdminClient(server, adminToken));
+                });
+    }
+
+    /** Every failure names its server. */
+    private <T> T at(String address, Call<T> call) throws IOException {
+        try {
+            return call.at(reader(address));
+        } catch (IOException e) {
+            throw new IOException(address + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The addresses in a server's member list. */
+    public Set<String> members(String address) throws IOException {
+        return at(address, node -> node.members().keySet());
+    }
+
+    @Override
+    public NodeState node(String address) {
+        return reader(address).read();
+    }
+
+    @Override
+    public Inventory inventory(String address) throws IOException {
+        return at(address, node -> InventoryReader.read(node.server(), namespaces));
+    }
+
+    @Override
+    public Optional<String> companionProblem(String address) {
+        try {
+            at(address, node -> ok(node.anonymous().probe(ServerCall.of("GET", "/v1/cs/health"))));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public boolean checksAreOn(String address) throws IOException {
+        return at(
+                address,
+                node ->
+                        node.server()
+                                .once(ServerCall.of("GET", SWITCHES))
+                                .json()
+                                .path("healthCheckEnabled")
+                                .asBoolean(true));
+    }
+
+    @Override
+    public void setChecks(String address, boolean on) throws IOException {
+        ServerCall call =
+                ServerCall.of("PUT", SWITCHES)
+                        .inQuery("entry", "check")
+                        .inQuery("value", Boolean.toString(on))
+                        .inQuery("debug", "true");
+        if (checksAreOn(address) != on) {
+            at(address, node -> ok(node.server().once(call)));
+            if (checksAreOn(address) != on) {
+                throw new IOException(address + " did not take the switch check=" + on);
+            }
+        }
+    }
+
+    private static ServerReply ok(ServerReply reply) throws IOException {
+        if (!reply.isOk()) {
+            throw reply.unexpected();
+        }
+        return reply;
+    }
+
+    @Override
+    public OrderResult order(String member, Order order) throws IOException {
+        return at(member, node -> node.admin().order(order));
+    }
+
+    @Override
+    public List<String> preflight(String member) throws IOException {
+        return Stream.of(at(member, node -> node.admin().get("/preflight", Finding[].class)))
+                .map(one -> "%s: %s. Do: %s".formatted(one.check(), one.evidence(), one.advice()))
+                .toList();
+    }
+
+    @Override
+    public void write(String address, Canary canary, String value) throws IOException {
+        at(
+                address,
+                node -> {
+                    new CanaryCalls(node.server(), canary).write(value);
+                    return value;
+                });
+    }
+
+    @Override
+    public Optional<String> read(String address, Canary canary) throws IOException {
+        return at(address, node -> new CanaryCalls(node.server(), canary).read());
+    }
+
+    @Override
+    public void remove(String address, Canary canary) throws IOException {
+        new CanaryCalls(reader(address).server(), canary).remove();
+    }
+
+    @Override
+    public void close() {
+        for (NodeReader node : nodes.values()) {
+            node.anonymous().close();
+            node.server().close();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.home.DurableFiles;
+import dev.catamaran.tool.job.Claim;
+import dev.catamaran.tool.job.Job;
+import dev.catamaran.tool.job.Step;
+import dev.catamaran.tool.records.ExportFile;
+import dev.catamaran.tool.records.ExportHeader;
+import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.JobStore;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Keeps a job's progress in the journal, and what is too large for it in the job's folder. */
+record JournalStore(Claim claim, Path folder, String version) implements JobStore {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** The progress of a job; empty if its driver was killed before it saved any. */
+    static Optional<JobProgress> progress(Job job) throws IOException {
+        try {
+            return job.plan().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(JSON.readValue(job.plan(), JobProgress.class));
+        } catch (JacksonException e) {
+            throw new IOException(
+                    "job " + job.id() + " was written by another version. Go on with that one", e);
+        }
+    }
+
+    @Override
+    public String id() {
+        return claim.jobId();
+    }
+
+    @Override
+    public void save(JobProgress progress) throws IOException {
+        List<Step> steps = new ArrayList<>();
+        for (StepResult done : progress.done()) {
+            String subject = (done.step() + " " + done.node()).strip();
+            steps.add(
+                    new Step(
+                            steps.size(),
+                            subject,
+                            Step.State.DONE,
+                            "",
+                            done.summary(),
+                            done.endedMs()));
+        }
+        progress.remaining()
+                .forEach(
+                        step ->
+                                steps.add(
+                                        Step.pending(steps.size(), step.name(), "", step.title())));
+        claim.plan(JSON.writeValueAsString(progress), new Job.Digests("", "", ""), steps);
+    }
+
+    @Override
+    public void saveBaseline(Baseline baseline) throws IOException {
+        DurableFiles.replace(baselineFile(), JSON.writeValueAsBytes(baseline));
+    }
+
+    @Override
+    public Baseline baseline() throws IOException {
+        if (!Files.exists(baselineFile())) {
+            return Baseline.EMPTY;
+        }
+        try {
+            return JSON.readValue(Files.readAllBytes(baselineFile()), Baseline.class);
+        } catch (JacksonException e) {
+            throw new IOException(baselineFile() + " is damaged. Go on with --take-over", e);
+        }
+    }
+
+    private Path baselineFile() {
+        return folder.resolve("baseline.json");
+    }
+
+    @Override
+    public void saveExport(RegistryTable records, String source) throws IOException {
+        RecordSet set = RecordSet.of(records);
+        ExportFile.write(set, ExportHeader.of(set, source, version), exportFile());
+    }
+
+    @Override
+    public RegistryTable export() throws IOException {
+        return ExportFile.read(exportFile()).records().effective();
+    }
+
+    private Path exportFile() {
+        return folder.resolve("before.jsonl");
+    }
+}

@@ -1,0 +1,196 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.cluster.AdminClient;
+import dev.catamaran.tool.cluster.MemberStatus;
+import dev.catamaran.tool.live.LiveServer;
+import dev.catamaran.tool.live.ServerCall;
+import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.hc.client5.http.ConnectTimeoutException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds out what answers at a node's address, and whether it is ready.
+ *
+ * @param anonymous the same server without a login, since a starting one refuses logins
+ */
+record NodeReader(String address, LiveServer anonymous, LiveServer server, AdminClient admin) {
+
+    /** The groups of Nacos 1.4, for persistent records and for embedded storage. */
+    private static final List<String> GROUPS_OF_1X =
+            List.of("naming_persistent_service", "nacos_config");
+
+    record Listed(String address, String state) {}
+
+    record Legacy(String rules, int heldBackCount) {}
+
+    record Raft(List<Group> groups) {}
+
+    record Group(String name, List<JsonNode> troubles) {}
+
+    NodeState read() {
+        Software software = Software.UNKNOWN;
+        try {
+            if (isMember()) {
+                software = Software.CATAMARAN;
+                return member();
+            }
+            String version = version();
+            if (!version.startsWith("1.") && !version.startsWith("2.")) {
+                return NodeState.unread(
+                        address,
+                        software,
+                        "what answers is not Nacos 1.3 to 2.x, or is still starting. Check the port"
+                                + " and context-path");
+            }
+            software = version.startsWith("1.") ? Software.NACOS_1 : Software.NACOS_2;
+            return nacos(software, version);
+        } catch (IOException e) {
+            return isNobody(e)
+                    ? NodeState.unread(address, Software.NONE, "nothing answers: " + e.getMessage())
+                    : NodeState.unread(address, software, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean isNobody(@Nullable Throwable failure) {
+        return failure != null
+                && (failure instanceof ConnectException
+                        || failure instanceof ConnectTimeoutException
+                        || failure instanceof NoRouteToHostException
+                        || failure instanceof UnknownHostException
+                        || isNobody(failure.getCause()));
+    }
+
+    private boolean isMember() throws IOException {
+        ServerCall live = ServerCall.atRoot("/catamaran/v1/healthz/live");
+        ServerReply reply;
+        try {
+            reply = anonymous.probe(live);
+        } catch (IOException pooledConnectionOfAStoppedServer) {
+            reply = anonymous.probe(live);
+        }
+        return reply.isOk() && reply.anyJson().has("live");
+    }
+
+    private String version() throws IOException {
+        ServerReply state = anonymous.probe(ServerCall.of("GET", "/v1/console/server/state"));
+        String version = state.anyJson().path("version").asString("");
+        if (!version.isEmpty()) {
+            return version;
+        }
+        return server.once(ServerCall.of("GET", "/v1/core/cluster/self"))
+                .anyJson()
+                .at("/data/extendInfo/version")
+                .asString("");
+    }
+
+    private NodeState nacos(Software software, String version) throws IOException {
+        String status = get("/v1/ns/operator/metrics").path("status").asString("");
+        JsonNode self = get("/v1/core/cluster/self").at("/data/extendInfo");
+        Map<String, String> leaders = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> group :
+                self.at("/raftMetaData/metaDataMap").properties()) {
+            String raft = group.getValue().path("leader").asString("");
+            leaders.put(group.getKey(), Member.ofRaft(raft).map(Member::toString).orElse(""));
+        }
+        if (software == Software.NACOS_1) {
+            // its status covers the store in use; a 1.4 on the legacy raft has an idle group
+            leaders.keySet().retainAll(GROUPS_OF_1X);
+            leaders.remove(GROUPS_OF_1X.get(0), "");
+            if (leaders.isEmpty() && self.at("/naming/state").asString("").equals("LEADER")) {
+                leaders.put(NodeState.LEGACY_GROUP, address);
+            }
+        }
+        List<String> problems = new ArrayList<>();
+        if (!status.equals("UP")) {
+            problems.add("its naming status is " + status);
+        }
+        if (software == Software.NACOS_2 && leaders.isEmpty()) {
+            problems.add("it shows no raft group yet");
+        }
+        return new NodeState(
+                address, software, version, problems, members(), leaders, Optional.empty());
+    }
+
+    private NodeState member() throws IOException {
+        MemberStatus status = admin.status();
+        List<String> problems = new ArrayList<>(status.faults());
+        Map<String, String> leaders = new TreeMap<>();
+        boolean followsNacos14 = false;
+        if (status.phase().equals(Phase.FINALIZED.name())) {
+            leaders.putAll(status.leaders().getOrDefault("jraft", Map.of()));
+            for (Group group : admin.get("/raft", Raft.class).groups()) {
+                // that group loses its majority in the hand-over, and has nothing left to decide
+                if (!group.name().equals("catamaran_transition") && !group.troubles().isEmpty()) {
+                    problems.add("raft group " + group.name() + ": " + group.troubles().get(0));
+                }
+            }
+        } else {
+            status.leaders().getOrDefault("legacy", Map.of()).values().stream()
+                    .filter(leader -> !leader.isEmpty())
+                    .forEach(leader -> leaders.put(NodeState.LEGACY_GROUP, leader));
+            Legacy legacy = admin.get("/legacy", Legacy.class);
+            followsNacos14 = legacy.rules().equals("left");
+            if (legacy.heldBackCount() > 0) {
+                problems.add(
+                        "it keeps %d records that its leader lacks; see /catamaran/v1/legacy"
+                                .formatted(legacy.heldBackCount()));
+            }
+        }
+        Map<String, String> members = new TreeMap<>();
+        status.members().forEach(one -> members.put(one.address(), one.state()));
+        return new NodeState(
+                address,
+                Software.CATAMARAN,
+                status.version(),
+                problems,
+                members,
+                leaders,
+                Optional.of(
+                        new MemberState(
+                                status.phase(),
+                                Optional.of(status.holdReason()).filter(reason -> status.held()),
+                                wayBackProblem(status),
+                                followsNacos14)));
+    }
+
+    private static Optional<String> wayBackProblem(MemberStatus status) {
+        MemberStatus.WayBack wayBack = status.wayBack();
+        if (!status.phase().equals(Phase.JRAFT.name())) {
+            return Optional.empty();
+        }
+        if (wayBack == null || wayBack.verifiedAt() == null) {
+            return Optional.of(
+                    wayBack == null ? "its files have not been checked" : wayBack.text());
+        }
+        return Optional.of(wayBack.trouble()).filter(trouble -> !trouble.isEmpty());
+    }
+
+    /** Its member list, with the state of each server. */
+    Map<String, String> members() throws IOException {
+        Map<String, String> members = new TreeMap<>();
+        for (Listed one :
+                AdminClient.bind(get("/v1/core/cluster/nodes").path("data"), Listed[].class)) {
+            members.put(one.address(), one.state());
+        }
+        return members;
+    }
+
+    private JsonNode get(String path) throws IOException {
+        return server.once(ServerCall.of("GET", path)).json();
+    }
+}

@@ -1,0 +1,203 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.tool.job.Claim;
+import dev.catamaran.tool.job.ClaimAttempt;
+import dev.catamaran.tool.job.Job;
+import dev.catamaran.tool.job.JobState;
+import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.job.LeaseKeeper;
+import dev.catamaran.tool.job.Worker;
+import dev.catamaran.tool.upgrade.Admission;
+import dev.catamaran.tool.upgrade.CommandRunner;
+import dev.catamaran.tool.upgrade.Driver;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * A run of the driver as a job in the journal. A cluster has one unfinished job at most, found by
+ * its addresses, and a rollback goes on in the job that it undoes.
+ *
+ * @param source the upgrade file
+ * @param folders holds a folder for each job
+ * @param version the tool's, for the export and the report
+ */
+public record UpgradeJob(Observer observer, Path source, Path folders, String version) {
+
+    public static final String VERB = "upgrade";
+
+    /** The job's argument that names its upgrade file. */
+    public static final String FILE = "file";
+
+    private static final String CLUSTER = "cluster";
+    private static final String FOLDER = "folder";
+    private static final int MAX_UNFINISHED = 10_000;
+
+    /** How a run ended, and where its report is. */
+    public record Ending(String job, Driver.Result result, Optional<Path> report) {}
+
+    /**
+     * This cluster's unfinished job.
+     *
+     * @throws StepFailedException if another driver runs it now
+     */
+    public Optional<Job> unfinished(Journal journal) throws IOException, StepFailedException {
+        Optional<Job> job =
+                journal
+                        .jobs(
+                                Set.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED),
+                                MAX_UNFINISHED)
+                        .stream()
+                        .filter(one -> one.verb().equals(VERB))
+                        .filter(one -> cluster().equals(one.arguments().get(CLUSTER)))
+                        .findFirst();
+        if (job.isPresent() && job.get().state() == JobState.RUNNING && job.get().claim().live()) {
+            throw held(job.get());
+        }
+        return job;
+    }
+
+    private static StepFailedException held(Job job) {
+        return new StepFailedException(
+                ("another driver has this cluster: job %s, run by %s. If that process is dead, try"
+                                + " again after %s")
+                        .formatted(
+                                job.id(),
+                                job.claim().worker(),
+                                Instant.ofEpochMilli(job.claim().leaseUntilMs())));
+    }
+
+    private String cluster() {
+        return String.join(",", new TreeSet<>(observer.file().addresses()));
+    }
+
+    /** Decides from the cluster and the unfinished job where a run begins; writes nothing. */
+    public JobProgress admit(Optional<Job> unfinished, boolean rollback, boolean takeOver)
+            throws IOException, StepFailedException, InterruptedException {
+        Optional<Admission.Unfinished> known = Optional.empty();
+        if (unfinished.isPresent()) {
+            String id = unfinished.get().id();
+            known =
+                    JournalStore.progress(unfinished.get())
+                            .map(progress -> new Admission.Unfinished(id, progress));
+        }
+        Admission admission = new Admission(observer, known, takeOver);
+        return rollback ? admission.rollback() : admission.upgrade();
+    }
+
+    /**
+     * Claims the job, or makes one, and runs the driver.
+     *
+     * @param commands makes the runner of commands for the job's folder
+     * @throws StepFailedException if another driver was quicker
+     */
+    public Ending run(
+            Journal journal,
+            Optional<Job> unfinished,
+            JobProgress progress,
+            Function<Path, CommandRunner> commands,
+            Driver.Options options)
+            throws IOException, StepFailedException {
+        boolean resumes = unfinished.isPresent() && !options.takeOver();
+        String id = resumes ? unfinished.orElseThrow().id() : create(journal, options);
+        Claim claim = claim(journal, id, resumes ? unfinished : Optional.empty());
+        String parent = journal.job(id).orElseThrow().arguments().getOrDefault(FOLDER, "");
+        Path folder = Path.of(parent, id);
+        JournalStore store = new JournalStore(claim, folder, version);
+        store.save(progress);
+        if (unfinished.isPresent() && !resumes) {
+            claim(journal, unfinished.get().id(), unfinished)
+                    .finish(JobState.DONE, "", "taken over by job " + id);
+        }
+        Files.createDirectories(Path.of(parent));
+        if (!Files.isDirectory(folder)) {
+            // the export and the output of commands may hold secrets
+            Files.createDirectory(
+                    folder,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+        }
+        observer.log().accept((resumes ? "resuming job " : "job ") + id + ", files in " + folder);
+        Driver.Result result;
+        try (LeaseKeeper lease = new LeaseKeeper(claim)) {
+            lease.start();
+            result = new Driver(observer, commands.apply(folder), store, progress, options).run();
+        }
+        finish(claim, result);
+        return new Ending(id, result, report(id, folder, result));
+    }
+
+    private String create(Journal journal, Driver.Options options) throws IOException {
+        return journal.create(
+                VERB,
+                options.operator(),
+                options.host(),
+                new TreeMap<>(
+                        Map.of(
+                                CLUSTER, cluster(),
+                                FILE, source.toAbsolutePath().toString(),
+                                FOLDER, folders.toAbsolutePath().toString())));
+    }
+
+    /** The progress was read before the claim, so nobody may have run the job in between. */
+    private static Claim claim(Journal journal, String id, Optional<Job> seen)
+            throws IOException, StepFailedException {
+        ClaimAttempt attempt = journal.claim(id, Worker.here().text());
+        Job now = journal.job(id).orElseThrow();
+        if (attempt instanceof ClaimAttempt.Claimed claimed) {
+            if (seen.isEmpty() || seen.get().plan().equals(now.plan())) {
+                return claimed.claim();
+            }
+            claimed.claim().release();
+        }
+        throw held(now);
+    }
+
+    private void finish(Claim claim, Driver.Result result) {
+        JobState state =
+                switch (result.outcome()) {
+                    case UPGRADED, ROLLED_BACK -> JobState.DONE;
+                    case PAUSED, UNCONFIRMED, INTERRUPTED -> JobState.QUEUED;
+                    case REFUSED -> JobState.REFUSED;
+                    case FAILED -> JobState.FAILED;
+                };
+        String outcome = result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        try {
+            claim.finish(
+                    state,
+                    "",
+                    result.message().isEmpty() ? outcome : outcome + ": " + result.message());
+        } catch (IOException e) {
+            // the embedded journal closes by itself when the process is told to end
+            if (result.outcome() != Driver.Outcome.INTERRUPTED) {
+                observer.log().accept("the journal did not take the outcome: " + e.getMessage());
+            }
+        }
+    }
+
+    private Optional<Path> report(String id, Path folder, Driver.Result result) {
+        Path page = folder.resolve("report.html");
+        try {
+            Files.writeString(
+                    page,
+                    UpgradeReport.html(
+                            id, observer.file().addresses(), result, version, Instant.now()));
+            return Optional.of(page);
+        } catch (IOException e) {
+            observer.log().accept("the report cannot be written: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

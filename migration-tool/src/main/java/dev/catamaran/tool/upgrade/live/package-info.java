@@ -1,0 +1,5 @@
+/** Connects the driver to servers, processes and the job journal. */
+@NullMarked
+package dev.catamaran.tool.upgrade.live;
+
+import org.jspecify.annotations.NullMarked;

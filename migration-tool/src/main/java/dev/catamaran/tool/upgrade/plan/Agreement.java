@@ -1,0 +1,105 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.reconcile.Diff;
+import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.live.VisibleRecords;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Decides whether the nodes hold the same while clients write. Nodes are not read at one instant,
+ * so a write in flight looks like a difference. A record therefore counts as different only if it
+ * has differed in every reading.
+ *
+ * @param suspects those records, each with how it differs; absent before the first reading
+ */
+public record Agreement(Optional<SortedMap<String, String>> suspects) {
+
+    public static final Agreement UNREAD = new Agreement(Optional.empty());
+
+    /** The state after one more reading of all nodes. */
+    public Agreement after(SortedMap<String, Inventory> reading, Baseline before) {
+        SortedMap<String, String> differing = new TreeMap<>();
+        String first = reading.firstKey();
+        Inventory reference = reading.values().iterator().next();
+        for (Map.Entry<String, Inventory> node : reading.tailMap(first + "\0").entrySet()) {
+            Inventory other = node.getValue();
+            boolean hidden = reference.hidesEmptyClusters() || other.hidesEmptyClusters();
+            for (Difference difference :
+                    differences(reference.records(), other.records(), hidden)) {
+                differing.put(
+                        node.getKey() + " " + difference.service() + " " + difference.record(),
+                        describe(difference, first, node.getKey()));
+            }
+            for (String instance : before.ephemeral()) {
+                boolean there = other.ephemeral().contains(instance);
+                if (there != reference.ephemeral().contains(instance)) {
+                    differing.put(
+                            node.getKey() + " " + instance,
+                            "%s lists the ephemeral instance %s as healthy, and %s does not"
+                                    .formatted(
+                                            there ? node.getKey() : first,
+                                            instance,
+                                            there ? first : node.getKey()));
+                }
+            }
+        }
+        suspects.ifPresent(earlier -> differing.keySet().retainAll(earlier.keySet()));
+        return new Agreement(Optional.of(differing));
+    }
+
+    public List<String> problems() {
+        return suspects.map(all -> List.copyOf(all.values()))
+                .orElse(List.of("the nodes have not been read"));
+    }
+
+    /** How two sets of records differ in what every version of the server shows. */
+    public static List<Difference> differences(
+            RegistryTable left, RegistryTable right, boolean hidesEmptyClusters) {
+        List<ServiceKey> services = left.differing(right, Integer.MAX_VALUE);
+        return Diff.between(
+                comparable(left, services, hidesEmptyClusters),
+                comparable(right, services, hidesEmptyClusters),
+                Integer.MAX_VALUE);
+    }
+
+    private static RegistryTable comparable(
+            RegistryTable table, List<ServiceKey> services, boolean hidesEmptyClusters) {
+        RegistryTable part =
+                RegistryTable.of(
+                        services.stream().flatMap(key -> table.entry(key).stream()).toList());
+        return RegistryTable.of(
+                VisibleRecords.of(part, hidesEmptyClusters).entries().values().stream()
+                        .filter(entry -> !isBlank(entry))
+                        .toList());
+    }
+
+    /** Each server creates and removes empty services without settings by itself. */
+    private static boolean isBlank(ServiceEntry entry) {
+        ServiceRecord service = entry.service();
+        return entry.instances().isEmpty()
+                && entry.clusters().isEmpty()
+                && service.metadata().isEmpty()
+                && service.protectThreshold() == 0
+                && service.selector().equals(ServiceRecord.ofDefaults(entry.key()).selector());
+    }
+
+    /** A difference in words. Values stay out, since a health checker may hold a password. */
+    public static String describe(Difference difference, String left, String right) {
+        String record = difference.service() + ", " + difference.record();
+        return switch (difference.kind()) {
+            case ADDED -> "%s is only in %s, not in %s".formatted(record, right, left);
+            case REMOVED -> "%s is only in %s, not in %s".formatted(record, left, right);
+            case CHANGED ->
+                    "%s differs in %s between %s and %s"
+                            .formatted(record, difference.field(), left, right);
+        };
+    }
+}

@@ -1,0 +1,80 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The instances that every node showed before a step. */
+public record Baseline(Set<String> ephemeral, Set<String> persistent) {
+
+    public static final Baseline EMPTY = new Baseline(Set.of(), Set.of());
+
+    private static final int NAMED = 5;
+
+    public static Baseline of(Collection<Inventory> nodes) {
+        return new Baseline(
+                common(nodes, Inventory::ephemeral), common(nodes, Inventory::persistent));
+    }
+
+    private static Set<String> common(
+            Collection<Inventory> nodes, Function<Inventory, Set<String>> part) {
+        Set<String> common = new HashSet<>(nodes.stream().findFirst().map(part).orElse(Set.of()));
+        nodes.forEach(node -> common.retainAll(part.apply(node)));
+        return common;
+    }
+
+    /** The part of this baseline that no node shows any more. */
+    public Baseline missingFrom(Collection<Inventory> nodes) {
+        Set<String> missingEphemeral = new HashSet<>(ephemeral);
+        Set<String> missingPersistent = new HashSet<>(persistent);
+        for (Inventory node : nodes) {
+            missingEphemeral.removeAll(node.ephemeral());
+            missingPersistent.removeAll(node.persistent());
+        }
+        return new Baseline(missingEphemeral, missingPersistent);
+    }
+
+    /**
+     * Why too much is missing. From outside, an application that ended looks like an instance that
+     * was lost, so the operator says how much is normal.
+     */
+    public List<String> excess(Baseline missing, AllowedMissing allowed) {
+        List<String> problems = new ArrayList<>();
+        addExcess(problems, "ephemeral", missing.ephemeral, ephemeral.size(), allowed.ephemeral());
+        addExcess(
+                problems,
+                "persistent",
+                missing.persistent,
+                persistent.size(),
+                allowed.persistent());
+        return problems;
+    }
+
+    private static void addExcess(
+            List<String> problems, String kind, Set<String> missing, int before, double percent) {
+        if (missing.size() * 100.0 > before * percent) {
+            problems.add(
+                    ("%d of %d %s instances are missing, and allow-missing is %s%%: %s. If their"
+                                    + " applications ended them, go on with --accept-missing")
+                            .formatted(
+                                    missing.size(),
+                                    before,
+                                    kind,
+                                    BigDecimal.valueOf(percent)
+                                            .stripTrailingZeros()
+                                            .toPlainString(),
+                                    some(missing)));
+        }
+    }
+
+    /** The first few of these instances, for a message. */
+    public static String some(Set<String> instances) {
+        return String.join(", ", instances.stream().sorted().limit(NAMED).toList())
+                + (instances.size() > NAMED ? ", ..." : "");
+    }
+}

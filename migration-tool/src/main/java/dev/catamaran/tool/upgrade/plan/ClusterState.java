@@ -1,0 +1,128 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import dev.catamaran.judgement.Phase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What all nodes said, in the order of the upgrade file, and what follows from it. */
+public record ClusterState(List<NodeState> nodes) {
+
+    public NodeState node(String address) {
+        return nodes.stream().filter(one -> one.address().equals(address)).findAny().orElseThrow();
+    }
+
+    public List<String> running(Software software) {
+        return nodes.stream().filter(one -> one.runs(software)).map(NodeState::address).toList();
+    }
+
+    public boolean anyMemberIn(Phase phase) {
+        return nodes.stream().anyMatch(node -> node.phase().equals(phase.name()));
+    }
+
+    /** The members that are in none of these phases. */
+    public List<String> membersNotIn(Set<Phase> phases) {
+        return nodes.stream()
+                .filter(node -> node.runs(Software.CATAMARAN))
+                .filter(node -> phases.stream().noneMatch(one -> one.name().equals(node.phase())))
+                .map(node -> node.address() + " is in phase " + node.phase())
+                .toList();
+    }
+
+    /** The node to replace next: one that is unwell, else one that leads the fewest raft groups. */
+    public Optional<String> nextToReplace(Software software) {
+        return running(software).stream()
+                .min(
+                        Comparator.comparing((String one) -> node(one).problems().isEmpty())
+                                .thenComparingLong(this::leaderships));
+    }
+
+    private long leaderships(String address) {
+        return nodes.stream()
+                .flatMap(node -> node.leaders().values().stream())
+                .filter(address::equals)
+                .count();
+    }
+
+    /** The leader of the 1.x store, if it is a member and all members that answer follow it. */
+    public Optional<String> legacyLeader() {
+        List<String> members = running(Software.CATAMARAN);
+        List<String> named =
+                members.stream()
+                        .map(one -> node(one).leaders().getOrDefault(NodeState.LEGACY_GROUP, ""))
+                        .distinct()
+                        .toList();
+        return named.size() == 1 && members.contains(named.get(0))
+                ? Optional.of(named.get(0))
+                : Optional.empty();
+    }
+
+    /** Whether every member that answers still follows the raft group of Nacos 1.4. */
+    public boolean awaitsNacosLeader() {
+        return nodes.stream()
+                .flatMap(node -> node.member().stream())
+                .allMatch(NodeState.MemberState::followsNacos14);
+    }
+
+    public Optional<String> hold() {
+        return nodes.stream()
+                .flatMap(node -> node.member().flatMap(NodeState.MemberState::hold).stream())
+                .findFirst()
+                .map(
+                        reason ->
+                                "the cluster is held (%s); go on after catamaran release"
+                                        .formatted(reason));
+    }
+
+    public List<String> wayBackProblems() {
+        List<String> problems = new ArrayList<>();
+        for (NodeState node : nodes) {
+            node.member()
+                    .flatMap(NodeState.MemberState::wayBackProblem)
+                    .ifPresent(problem -> problems.add(node.address() + ": " + problem));
+        }
+        return problems;
+    }
+
+    /** Why the other nodes could not serve without this one. */
+    public List<String> unreadyBesides(String address) {
+        return nodes.stream()
+                .filter(node -> !node.address().equals(address))
+                .flatMap(node -> node.problems().stream().map(why -> node.address() + ": " + why))
+                .toList();
+    }
+
+    /** Why the cluster is not ready; empty if every node serves and sees all others as up. */
+    public List<String> unready(Set<Software> allowed) {
+        List<String> problems = new ArrayList<>();
+        Set<String> addresses = new TreeSet<>(nodes.stream().map(NodeState::address).toList());
+        for (NodeState node : nodes) {
+            String at = node.address();
+            if (!node.problems().isEmpty()) {
+                node.problems().forEach(problem -> problems.add(at + ": " + problem));
+            } else if (!allowed.contains(node.software())) {
+                problems.add(
+                        "%s runs %s, which this step does not expect"
+                                .formatted(at, node.software().title()));
+            } else if (!node.members().keySet().equals(addresses)) {
+                problems.add(
+                        "%s lists the servers %s, but the upgrade file has %s"
+                                .formatted(at, new TreeSet<>(node.members().keySet()), addresses));
+            } else {
+                addresses.stream()
+                        .filter(other -> !"UP".equals(node.members().get(other)))
+                        .map(other -> at + " sees " + other + " as " + node.members().get(other))
+                        .forEach(problems::add);
+                new TreeSet<>(node.leaders().keySet())
+                        .stream()
+                                .filter(group -> "".equals(node.leaders().get(group)))
+                                .map(group -> at + " knows no leader of the raft group " + group)
+                                .forEach(problems::add);
+            }
+        }
+        return problems;
+    }
+}

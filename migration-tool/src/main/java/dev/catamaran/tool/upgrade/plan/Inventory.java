@@ -1,0 +1,22 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What one node shows its clients, without the driver's own canaries.
+ *
+ * @param records its persistent records
+ * @param hidesEmptyClusters whether it leaves out clusters without instances, as Nacos 2.x does
+ * @param ephemeral its healthy ephemeral instances, each as the text of its key
+ */
+public record Inventory(RegistryTable records, boolean hidesEmptyClusters, Set<String> ephemeral) {
+
+    Set<String> persistent() {
+        return records.entries().values().stream()
+                .flatMap(entry -> entry.instances().keySet().stream())
+                .map(Object::toString)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What one node said when it was asked.
+ *
+ * @param problems why it is not ready, in its own view; empty if it is
+ * @param members its member list, with the state in which it sees each server
+ * @param leaders for each raft group that it runs, the leader's HTTP address; empty without one
+ * @param member what only a Catamaran member tells
+ */
+public record NodeState(
+        String address,
+        Software software,
+        String version,
+        List<String> problems,
+        Map<String, String> members,
+        Map<String, String> leaders,
+        Optional<MemberState> member) {
+
+    /** The group in {@code leaders} that holds the 1.x records. */
+    public static final String LEGACY_GROUP = "legacy";
+
+    /**
+     * A member's view of the upgrade.
+     *
+     * @param phase a phase's name, or {@code UNKNOWN}
+     * @param hold the reason, while an operator holds the cluster
+     * @param wayBackProblem why Nacos 1.x is not yet known to find all records in its home
+     * @param followsNacos14 whether its 1.x store is the group that only Nacos 1.4 can lead
+     */
+    public record MemberState(
+            String phase,
+            Optional<String> hold,
+            Optional<String> wayBackProblem,
+            boolean followsNacos14) {}
+
+    /** A node that could not be read. */
+    public static NodeState unread(String address, Software software, String why) {
+        return new NodeState(
+                address, software, "", List.of(why), Map.of(), Map.of(), Optional.empty());
+    }
+
+    public boolean runs(Software wanted) {
+        return software == wanted;
+    }
+
+    /** Its phase; {@code UNKNOWN} unless it is a member that told one. */
+    public String phase() {
+        return member.map(MemberState::phase).orElse("UNKNOWN");
+    }
+}

@@ -1,0 +1,118 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import static dev.catamaran.tool.upgrade.plan.Software.CATAMARAN;
+import static dev.catamaran.tool.upgrade.plan.Software.NACOS_1;
+import static dev.catamaran.tool.upgrade.plan.Software.NACOS_2;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * One step of an upgrade or a rollback. A replacement has a number instead of an address, because
+ * its node is chosen when it begins, by who leads then.
+ *
+ * @param number counts the replacements of one kind from 1; 0 for other steps
+ */
+public record Step(Kind kind, int number) {
+
+    /** The kinds of step, those of an upgrade in their order. */
+    public enum Kind {
+        PREFLIGHT("check the nodes, and mark the cluster as taken by this job"),
+        BACKUP("export the persistent records and back up the database"),
+        SCHEMA("add to the database what Nacos 2.x needs"),
+        COMPANION("start the companion"),
+        CATAMARAN("replace a Nacos 1.x server with a member, the leader last"),
+        MIRRORING("start the mirror into the 2.x store"),
+        JRAFT("switch writes to the 2.x store"),
+        SOAK("watch the cluster in JRAFT, and verify the way back"),
+        FINALIZED("end the 1.x store; there is no rollback after this"),
+        NACOS2("replace a member with a Nacos 2.x server, the leader last"),
+        STOP_COMPANION("stop the companion"),
+        COMPARE("compare the records with those of the backup"),
+        BACK_TO_MIRRORING("switch writes back to the 1.x store"),
+        BACK_TO_LEGACY("stop the mirror"),
+        NACOS1("put Nacos 1.x back on one node"),
+        RESTORE("stop all members, copy the leader's records to every home, start Nacos 1.x");
+
+        private final String title;
+
+        Kind(String title) {
+            this.title = title;
+        }
+
+        public String key() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public static Step of(Kind kind) {
+        return new Step(kind, 0);
+    }
+
+    /** The name for {@code --until} and for messages. */
+    public String name() {
+        return number == 0 ? kind.key() : kind.key() + "-" + number;
+    }
+
+    public String title() {
+        return kind.title;
+    }
+
+    /** What may run on the nodes when the step has ended. */
+    public Set<Software> allowed() {
+        return switch (kind) {
+            case CATAMARAN, NACOS1 -> Set.of(NACOS_1, CATAMARAN);
+            case MIRRORING, JRAFT, SOAK, FINALIZED, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
+                    Set.of(CATAMARAN);
+            case NACOS2 -> Set.of(CATAMARAN, NACOS_2);
+            case COMPARE -> Set.of(NACOS_2);
+            case RESTORE -> Set.of(NACOS_1);
+            case STOP_COMPANION -> Set.of(NACOS_1, NACOS_2);
+            case PREFLIGHT, BACKUP, SCHEMA, COMPANION -> Set.of(NACOS_1, CATAMARAN, NACOS_2);
+        };
+    }
+
+    /** Whether members may depend on the companion during this step. */
+    public boolean needsCompanion() {
+        return kind.compareTo(Kind.CATAMARAN) >= 0 && kind.compareTo(Kind.NACOS2) <= 0;
+    }
+
+    /** Its commands in their order; for a replacement, a stop, what comes between, and a start. */
+    public List<CommandName> commands() {
+        return switch (kind) {
+            case PREFLIGHT -> List.of(CommandName.CHECK_NODE);
+            case BACKUP -> List.of(CommandName.BACKUP_DATABASE);
+            case SCHEMA -> List.of(CommandName.SCHEMA);
+            case COMPANION -> List.of(CommandName.START_COMPANION);
+            case STOP_COMPANION -> List.of(CommandName.STOP_COMPANION);
+            case CATAMARAN ->
+                    List.of(
+                            CommandName.STOP_NACOS1,
+                            CommandName.BACKUP_HOME,
+                            CommandName.PREPARE_CATAMARAN,
+                            CommandName.START_CATAMARAN);
+            case NACOS2 ->
+                    List.of(
+                            CommandName.STOP_CATAMARAN,
+                            CommandName.PREPARE_NACOS2,
+                            CommandName.START_NACOS2);
+            case NACOS1 ->
+                    List.of(
+                            CommandName.STOP_CATAMARAN,
+                            CommandName.PREPARE_NACOS1,
+                            CommandName.START_NACOS1);
+            case RESTORE ->
+                    List.of(
+                            CommandName.CHECK_NODE,
+                            CommandName.STOP_CATAMARAN,
+                            CommandName.PACK_RECORDS,
+                            CommandName.UNPACK_RECORDS,
+                            CommandName.PREPARE_NACOS1,
+                            CommandName.START_NACOS1);
+            case MIRRORING, JRAFT, SOAK, FINALIZED, COMPARE, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
+                    List.of();
+        };
+    }
+}

@@ -1,0 +1,36 @@
+#
+# This example has not run on a live Kubernetes cluster. It changes the image of one pod's container,
+# which keeps the pod, its address and its volume. A stop is an image that only waits. It expects:
+#   a StatefulSet with updateStrategy OnDelete, publishNotReadyAddresses and no liveness probe;
+#   in each pod the container nacos, with CATAMARAN_CONFIG_UPSTREAM=http://nacos-companion:8848 and
+#   nacos.naming.data.warmup=true, and an idle container tools with Catamaran's image, the same
+#   variables and volumes, and /backup;
+#   a Deployment and Service nacos-companion with 0 replicas: Nacos 2.x with FUNCTION_MODE=config on
+#   the same database, with the same login settings and only itself in NACOS_SERVERS.
+# Write your images in place of the four *_IMAGE, and run the driver inside the cluster.
+# A pod that is deleted meanwhile returns with the StatefulSet's image: allow no evictions, and set
+# that image to Nacos 2.x at the end.
+commands:
+  check-node: [kubectl, exec, "{pod}", -c, tools, --, catamaran, --version]
+  # backup-database: [a command that dumps or snapshots your database]
+  schema: [kubectl, exec, "{pod}", -c, tools, --, catamaran, schema, apply, --home, /home/nacos, --to, "2.5"]
+  start-companion: [kubectl, scale, deployment/nacos-companion, --replicas=1]
+  stop-companion: [kubectl, scale, deployment/nacos-companion, --replicas=0]
+
+  stop-nacos1: &stop
+    - [kubectl, set, image, "pod/{pod}", nacos=PAUSE_IMAGE]
+    - [kubectl, wait, "pod/{pod}", --timeout=4m,
+       '--for=jsonpath={.status.containerStatuses[?(@.name=="nacos")].image}=PAUSE_IMAGE']
+  backup-home: [kubectl, exec, "{pod}", -c, tools, --, catamaran, backup, /home/nacos, --to, /backup]
+  prepare-catamaran: [kubectl, exec, "{pod}", -c, tools, --, catamaran, upgrade, home, for-catamaran, /home/nacos]
+  start-catamaran: [kubectl, set, image, "pod/{pod}", nacos=CATAMARAN_IMAGE]
+
+  stop-catamaran: *stop
+  start-nacos2: [kubectl, set, image, "pod/{pod}", nacos=NACOS2_IMAGE]
+  stop-nacos2: *stop
+
+  # for the rollback
+  pack-records: [kubectl, exec, "{pod}", -c, tools, --, catamaran, upgrade, home, pack, /home/nacos]
+  unpack-records: [kubectl, exec, -i, "{pod}", -c, tools, --, catamaran, upgrade, home, unpack, /home/nacos]
+  prepare-nacos1: [kubectl, exec, "{pod}", -c, tools, --, catamaran, upgrade, home, for-nacos1, /home/nacos]
+  start-nacos1: [kubectl, set, image, "pod/{pod}", nacos=NACOS1_IMAGE]

@@ -1,0 +1,439 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.cluster.Order;
+import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.cluster.Reason;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Servers, their homes and writing clients in virtual time. It notes as a violation whatever would
+ * harm a real cluster, and loses writes where Nacos 1.x would.
+ */
+final class SimulatedCluster implements Cluster, CommandRunner, Ticker {
+
+    static final String COMPANION = "10.0.0.1:8858";
+
+    private static final long SETTLE_MS = 30_000;
+
+    /** One machine. */
+    static final class Machine {
+        final String address;
+        Software process = Software.NACOS_1;
+        String version = "1.4.6";
+        long answersAtMs;
+        boolean checks = true;
+        boolean hasMemberState;
+        boolean handedOver;
+        boolean backedUp;
+        RegistryTable records = RegistryTable.EMPTY;
+
+        /** Faults that a test plants. */
+        boolean hangsAtStart;
+
+        boolean blindToCanaries;
+        boolean stopsReplicating;
+        Set<String> hidden = Set.of();
+
+        Machine(String address) {
+            this.address = address;
+        }
+    }
+
+    final List<Machine> machines = new ArrayList<>();
+    final List<String> violations = new ArrayList<>();
+    final List<String> commands = new ArrayList<>();
+    final Map<Canary, String> canaries = new HashMap<>();
+    final Set<String> ephemeral = new TreeSet<>();
+    final Set<String> failing = new HashSet<>();
+
+    /** Called before and after every change, where a test may kill the driver. */
+    Consumer<String> hook = what -> {};
+
+    RegistryTable acknowledged = RegistryTable.EMPTY;
+    Phase phase = Phase.LEGACY;
+    Optional<String> hold = Optional.empty();
+    List<String> preflight = List.of();
+    Machine leader;
+    boolean companionRuns;
+    boolean schemaApplied;
+    boolean mayStopAll;
+    int changes;
+
+    private final Random random;
+    private final Set<String> turnedOffByOperator = new HashSet<>();
+    private long nowMs = 1_000_000;
+    private long lastWriteMs;
+    private long lastJoinMs;
+    private long fenceEndsMs;
+    private long companionAnswersAtMs;
+    private Phase afterFence = Phase.LEGACY;
+    private RegistryTable packed = RegistryTable.EMPTY;
+    private boolean coldStart;
+
+    SimulatedCluster(long seed, int size) {
+        random = new Random(seed);
+        for (int i = 1; i <= size; i++) {
+            machines.add(new Machine("10.0.0." + i + ":8848"));
+        }
+        leader = machines.get(random.nextInt(size));
+        for (int i = 0; i < 20; i++) {
+            ephemeral.add("app-" + i);
+        }
+        clientWrites();
+    }
+
+    Machine machine(String address) {
+        return machines.stream().filter(one -> one.address.equals(address)).findAny().orElseThrow();
+    }
+
+    void operatorTurnsChecksOff(Machine machine) {
+        machine.checks = false;
+        turnedOffByOperator.add(machine.address);
+    }
+
+    private boolean answers(Machine machine) {
+        return machine.process != Software.NONE && machine.answersAtMs <= nowMs;
+    }
+
+    private List<Machine> answering() {
+        return machines.stream().filter(this::answers).toList();
+    }
+
+    /** As with Nacos 1.4, members cannot lead while a node's last server was one of 1.x. */
+    private boolean followNacos() {
+        return machines.stream().anyMatch(one -> !one.hasMemberState);
+    }
+
+    private boolean hasLeader() {
+        return answering().size() * 2 > machines.size() && answers(leader);
+    }
+
+    @Override
+    public long nowMs() {
+        return nowMs;
+    }
+
+    @Override
+    public void pause(Duration duration) {
+        hook.accept("pause");
+        advance(duration.toMillis());
+    }
+
+    void advance(long ms) {
+        nowMs += ms;
+        if (phase == Phase.FENCED && nowMs >= fenceEndsMs) {
+            phase = afterFence;
+        }
+        List<Machine> candidates =
+                answering().stream()
+                        .filter(one -> !followNacos() || one.process == Software.NACOS_1)
+                        .toList();
+        if (!answers(leader) && answering().size() * 2 > machines.size() && !candidates.isEmpty()) {
+            // after a cold start Nacos 1.x elects any server, whatever its records
+            List<Machine> fit =
+                    candidates.stream()
+                            .filter(one -> coldStart || one.records.equals(acknowledged))
+                            .toList();
+            leader = fit.isEmpty() ? leader : fit.get(random.nextInt(fit.size()));
+        }
+        if (hasLeader()) {
+            coldStart = false;
+            if (!leader.records.equals(acknowledged)) {
+                violations.add(leader.address + " leads without all acknowledged writes");
+                acknowledged = leader.records;
+            }
+            replicate();
+            if (nowMs - lastWriteMs > 20_000) {
+                clientWrites();
+            }
+        }
+    }
+
+    private void clientWrites() {
+        lastWriteMs = nowMs;
+        if (hasLeader()) {
+            InstanceKey key =
+                    new InstanceKey(
+                            ServiceKey.of(
+                                    "public",
+                                    "DEFAULT_GROUP",
+                                    "orders-" + acknowledged.instanceCount()),
+                            "127.0.0.1",
+                            acknowledged.instanceCount() + 1,
+                            "DEFAULT");
+            acknowledged =
+                    acknowledged.with(InstanceRecord.persistent(key, 1, true, new TreeMap<>()));
+            replicate();
+        }
+    }
+
+    private void replicate() {
+        answering().stream()
+                .filter(one -> !one.stopsReplicating)
+                .forEach(one -> one.records = acknowledged);
+    }
+
+    private Machine reach(String address) throws IOException {
+        Machine machine = machine(address);
+        if (!answers(machine) || random.nextInt(200) == 0) {
+            throw new IOException(address + " does not answer");
+        }
+        return machine;
+    }
+
+    private void change(String what, Runnable effect) {
+        hook.accept("before " + what);
+        changes++;
+        effect.run();
+        hook.accept("after " + what);
+    }
+
+    @Override
+    public NodeState node(String address) {
+        Machine machine = machine(address);
+        if (!answers(machine)) {
+            return NodeState.unread(address, Software.NONE, "nothing answers");
+        }
+        Map<String, String> members = new TreeMap<>();
+        machines.forEach(one -> members.put(one.address, answers(one) ? "UP" : "DOWN"));
+        boolean member = machine.process == Software.CATAMARAN;
+        boolean shownLeader = hasLeader() && !(member && followNacos());
+        return new NodeState(
+                address,
+                machine.process,
+                machine.version,
+                hasLeader() ? List.of() : List.of("no leader"),
+                members,
+                shownLeader ? Map.of(NodeState.LEGACY_GROUP, leader.address) : Map.of(),
+                Optional.of(
+                                new NodeState.MemberState(
+                                        phase.name(), hold, Optional.empty(), followNacos()))
+                        .filter(state -> member));
+    }
+
+    @Override
+    public Inventory inventory(String address) throws IOException {
+        Machine machine = reach(address);
+        Set<String> listed = new HashSet<>(ephemeral);
+        listed.removeAll(machine.hidden);
+        Inventory inventory = new Inventory(machine.records, false, listed);
+        if (random.nextInt(12) == 0) {
+            clientWrites();
+        }
+        return inventory;
+    }
+
+    @Override
+    public Optional<String> companionProblem(String address) {
+        return companionRuns && companionAnswersAtMs <= nowMs
+                ? Optional.empty()
+                : Optional.of("nothing answers");
+    }
+
+    @Override
+    public boolean checksAreOn(String address) throws IOException {
+        return reach(address).checks;
+    }
+
+    @Override
+    public void setChecks(String address, boolean on) throws IOException {
+        Machine machine = reach(address);
+        change(
+                "checks " + on,
+                () -> {
+                    forbid(on && turnedOffByOperator.contains(address), "operator's switch undone");
+                    machine.checks = on;
+                });
+    }
+
+    @Override
+    public OrderResult order(String member, Order order) throws IOException {
+        reach(member);
+        Phase to = Phase.valueOf(String.valueOf(order.body().get("to")));
+        List<Phase> way = List.of(Phase.LEGACY, Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED);
+        int distance = way.indexOf(to) - way.indexOf(phase);
+        boolean allMembers =
+                machines.stream()
+                        .allMatch(one -> answers(one) && one.process == Software.CATAMARAN);
+        if (hold.isPresent()
+                || phase == Phase.FENCED
+                || phase == Phase.FINALIZED
+                || Math.abs(distance) != 1
+                || (distance > 0 && !allMembers)
+                || random.nextInt(3) == 0) {
+            return OrderResult.of(
+                    OrderResult.REFUSED,
+                    List.of(new Reason("refused", null, null, hold.orElse("not now"), "")));
+        }
+        if (!order.body().containsKey("dryRun")) {
+            change(
+                    "order " + to,
+                    () -> {
+                        afterFence = random.nextInt(4) == 0 ? phase : to;
+                        fenceEndsMs = nowMs + 1_500;
+                        phase = to == Phase.LEGACY || phase == Phase.LEGACY ? to : Phase.FENCED;
+                    });
+        }
+        return OrderResult.of("MOVED", List.of());
+    }
+
+    @Override
+    public List<String> preflight(String member) {
+        return preflight;
+    }
+
+    @Override
+    public void write(String address, Canary canary, String value) throws IOException {
+        reach(address);
+        changes++;
+        if (canary.equals(Canary.LOCK)) {
+            change("lock", () -> canaries.put(canary, value));
+        }
+        canaries.put(canary, value);
+    }
+
+    @Override
+    public Optional<String> read(String address, Canary canary) throws IOException {
+        if (!answers(machine(address))) {
+            throw new IOException(address + " does not answer");
+        }
+        return Optional.ofNullable(canaries.get(canary))
+                .filter(value -> !machine(address).blindToCanaries);
+    }
+
+    @Override
+    public void remove(String address, Canary canary) throws IOException {
+        reach(address);
+        canaries.remove(canary);
+    }
+
+    @Override
+    public void run(CommandName name, String address) throws StepFailedException {
+        String command = name.key() + " " + address;
+        boolean stopsNothing =
+                name.key().startsWith("stop-")
+                        && (address.equals(COMPANION)
+                                ? !companionRuns
+                                : machine(address).process != software(name));
+        if (failing.contains(name.key()) || failing.contains(command) || stopsNothing) {
+            throw new StepFailedException(command + " ended with exit code 1");
+        }
+        change(
+                command,
+                () -> {
+                    commands.add(command);
+                    if (address.equals(COMPANION)) {
+                        forbid(
+                                name == CommandName.START_COMPANION && companionRuns,
+                                "second companion");
+                        forbid(name == CommandName.START_COMPANION && !schemaApplied, "old schema");
+                        companionRuns = name == CommandName.START_COMPANION;
+                        companionAnswersAtMs = nowMs + 20_000;
+                    } else {
+                        apply(name, machine(address));
+                    }
+                    advance(random.nextInt(3_000));
+                });
+    }
+
+    private static Software software(CommandName name) {
+        return name.key().endsWith("nacos1")
+                ? Software.NACOS_1
+                : name.key().endsWith("nacos2") ? Software.NACOS_2 : Software.CATAMARAN;
+    }
+
+    private void apply(CommandName name, Machine machine) {
+        switch (name) {
+            case CHECK_NODE, BACKUP_DATABASE, START_COMPANION, STOP_COMPANION -> {}
+            case SCHEMA -> schemaApplied = true;
+            case STOP_NACOS1, STOP_CATAMARAN, STOP_NACOS2 -> stop(machine);
+            case START_NACOS1, START_CATAMARAN, START_NACOS2 -> start(machine, software(name));
+            case BACKUP_HOME -> stopped(machine).backedUp = true;
+            case PREPARE_CATAMARAN -> stopped(machine);
+            case PREPARE_NACOS2 -> stopped(machine).handedOver = true;
+            case PREPARE_NACOS1 -> stopped(machine).hasMemberState = false;
+            case PACK_RECORDS -> packed = stopped(machine).records;
+            case UNPACK_RECORDS -> stopped(machine).records = packed;
+        }
+    }
+
+    private Machine stopped(Machine machine) {
+        forbid(machine.process != Software.NONE, "the home of a running server was used");
+        return machine;
+    }
+
+    private void stop(Machine machine) {
+        if (answers(machine)) {
+            boolean alone = answering().size() < machines.size();
+            forbid(alone && !mayStopAll, "a second server was stopped");
+            forbid(alone && phase != Phase.LEGACY, "members were stopped outside LEGACY");
+            forbid(!mayStopAll && nowMs - lastJoinMs < SETTLE_MS, "no time to settle");
+            requirePausedChecks(machine);
+            boolean otherNacos =
+                    machines.stream()
+                            .anyMatch(one -> one != machine && one.process == Software.NACOS_1);
+            if (machine.process == Software.NACOS_1) {
+                forbid(machine == leader && otherNacos, "the leader did not go last");
+                forbid(!otherNacos && !companionRuns, "nobody serves configuration");
+            }
+        }
+        machine.process = Software.NONE;
+        machine.checks = true;
+        turnedOffByOperator.remove(machine.address);
+        coldStart |= machines.stream().allMatch(one -> one.process == Software.NONE);
+        clientWrites();
+    }
+
+    private void requirePausedChecks(Machine changing) {
+        for (Machine other : answering()) {
+            forbid(
+                    other != changing && other.process == Software.NACOS_1 && other.checks,
+                    other.address + " expires live instances");
+        }
+    }
+
+    private void start(Machine machine, Software software) {
+        forbid(machine.process != Software.NONE, "a second server was started on one home");
+        switch (software) {
+            case CATAMARAN -> forbid(!machine.backedUp, "no backup");
+            case NACOS_2 ->
+                    forbid(phase != Phase.FINALIZED || !machine.handedOver, "2.x too early");
+            default -> forbid(machine.hasMemberState || phase != Phase.LEGACY, "1.x too early");
+        }
+        if (!mayStopAll) {
+            requirePausedChecks(machine);
+        }
+        machine.process = software;
+        machine.answersAtMs =
+                machine.hangsAtStart ? Long.MAX_VALUE : nowMs + 2_000 + random.nextInt(40_000);
+        machine.hasMemberState |= software == Software.CATAMARAN && !machine.hangsAtStart;
+        lastJoinMs = machine.hangsAtStart ? nowMs : machine.answersAtMs;
+    }
+
+    private void forbid(boolean happened, String what) {
+        if (happened) {
+            violations.add(what + ", at " + commands.get(Math.max(0, commands.size() - 1)));
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package dev.catamaran.tool.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.upgrade.Driver.Outcome;
+import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** An operator who runs the driver on a simulated cluster, with a journal in memory. */
+public final class Simulation implements JobStore {
+
+    /** Passes through every handler, as {@code kill -9} does. */
+    static final class Killed extends Error {
+        Killed(String at) {
+            super(at, null, false, false);
+        }
+    }
+
+    private static final Map<Integer, UpgradeFile> FILES = new HashMap<>();
+
+    final SimulatedCluster cluster;
+
+    Optional<String> until = Optional.empty();
+    boolean confirms = true;
+    boolean acceptMissing;
+    boolean takeOver;
+    boolean journalIsBroken;
+
+    private final String operator;
+    private int jobs;
+    private @Nullable JobProgress saved;
+    private Baseline baseline = Baseline.EMPTY;
+    private RegistryTable export = RegistryTable.EMPTY;
+
+    public Simulation(long seed) {
+        this(new SimulatedCluster(seed, seed % 4 == 3 ? 5 : 3), "anna");
+    }
+
+    /** Another operator has a journal of their own. */
+    Simulation(SimulatedCluster cluster, String operator) {
+        this.cluster = cluster;
+        this.operator = operator;
+    }
+
+    private static synchronized UpgradeFile file(int size) {
+        return FILES.computeIfAbsent(
+                size,
+                key -> {
+                    List<Member> members =
+                            IntStream.rangeClosed(1, size)
+                                    .mapToObj(i -> new Member("10.0.0." + i, 8848))
+                                    .toList();
+                    try {
+                        return UpgradeFileReader.parse(
+                                "upgrade.yaml",
+                                Example.SYSTEMD.text(members, "/nacos").replace("10m", "2m"));
+                    } catch (IOException | InvalidFileException e) {
+                        throw new AssertionError(e);
+                    }
+                });
+    }
+
+    Result upgrade() {
+        return run(false);
+    }
+
+    Result rollback() {
+        cluster.mayStopAll = true;
+        return run(true);
+    }
+
+    public Observer observer() {
+        return new Observer(file(cluster.machines.size()), cluster, cluster, line -> {});
+    }
+
+    private Result run(boolean rollback) {
+        Observer observer = observer();
+        JobProgress progress;
+        try {
+            Admission admission =
+                    new Admission(
+                            observer,
+                            Optional.ofNullable(saved)
+                                    .map(it -> new Admission.Unfinished(id(), it)),
+                            takeOver);
+            progress = rollback ? admission.rollback() : admission.upgrade();
+        } catch (StepFailedException | InterruptedException refusal) {
+            return new Result(
+                    Outcome.REFUSED,
+                    String.valueOf(refusal.getMessage()),
+                    JobProgress.of(rollback, List.of(), List.of()));
+        }
+        if (saved == null || takeOver) {
+            jobs++;
+        }
+        Driver.Options options =
+                new Driver.Options(
+                        until, acceptMissing, takeOver, preview -> confirms, operator, "host");
+        Result result = new Driver(observer, cluster, this, progress, options).run();
+        if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED)
+                .contains(result.outcome())) {
+            saved = null;
+        }
+        return result;
+    }
+
+    /** Kills the driver at this change from now on, and says whether the run got that far. */
+    boolean isKilledAt(int change, Runnable run) {
+        AtomicInteger left = new AtomicInteger(change);
+        cluster.hook =
+                what -> {
+                    if (!what.equals("pause") && left.getAndDecrement() == 0) {
+                        throw new Killed(what);
+                    }
+                };
+        try {
+            run.run();
+            return false;
+        } catch (Killed killed) {
+            return true;
+        } finally {
+            cluster.hook = what -> {};
+        }
+    }
+
+    /** Every node runs this, with all acknowledged writes, and nothing of the driver is left. */
+    void assertEndsOn(Software software, Result result, String which) {
+        assertThat(result.outcome())
+                .as("%s: %s", which, result.message())
+                .isEqualTo(software == Software.NACOS_2 ? Outcome.UPGRADED : Outcome.ROLLED_BACK);
+        assertThat(cluster.violations).as(which).isEmpty();
+        assertThat(cluster.canaries).as(which).isEmpty();
+        assertThat(cluster.companionRuns).as(which).isFalse();
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            assertThat(machine.process).as(which).isEqualTo(software);
+            assertThat(machine.checks).as(which).isTrue();
+            assertThat(machine.records).as(which).isEqualTo(cluster.acknowledged);
+        }
+    }
+
+    @Override
+    public String id() {
+        return operator + "-" + jobs;
+    }
+
+    @Override
+    public void save(JobProgress progress) throws IOException {
+        if (journalIsBroken) {
+            throw new IOException("the journal failed");
+        }
+        saved = progress;
+        cluster.hook.accept("saved");
+    }
+
+    @Override
+    public void saveBaseline(Baseline taken) {
+        baseline = taken;
+    }
+
+    @Override
+    public Baseline baseline() {
+        return baseline;
+    }
+
+    @Override
+    public void saveExport(RegistryTable records, String source) {
+        export = records;
+    }
+
+    @Override
+    public RegistryTable export() {
+        return export;
+    }
+}
