@@ -14,17 +14,20 @@ import dev.catamaran.tool.rehearse.report.HtmlReport;
 import dev.catamaran.tool.rehearse.report.JsonReport;
 import dev.catamaran.tool.rehearse.report.RehearsalReport;
 import dev.catamaran.tool.rehearse.report.TextReport;
+import dev.catamaran.tool.rehearse.upgrade.RehearsalRefusal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -45,13 +48,19 @@ import picocli.CommandLine.Spec;
                     + " during a switch. Every call is recorded and every record judged.",
             "",
             "Meanwhile applications on Nacos 1.4 and 2.5 clients start, stop and die. No consumer"
-                    + " may miss a live ephemeral instance, or list an ended one past its deadline."
+                + " may miss a live ephemeral instance, or list an ended one past its deadline.",
+            "",
+            "With --old and --new it runs catamaran upgrade instead: three servers of your Nacos"
+                + " 1.x, on a MariaDB of their own, become servers of your Nacos 2.x. Of your homes"
+                + " only the records are copied, with loopback addresses."
         },
         footer = {
             "",
             "Example, with copies of the homes of your own 1.x servers:",
             "  catamaran rehearse --from /backup/nacos-1 /backup/nacos-2 \\",
             "      --report rehearsal.html",
+            "Example, with your own Nacos distributions:",
+            "  catamaran rehearse --old /opt/nacos-1.4.6 --new /opt/nacos-2.5.1",
             "",
             "Exit codes: 0 nothing was lost, 1 something was lost, missed or stale, or a",
             "step failed, 2 wrong usage, 3 refused (nothing was started)."
@@ -106,9 +115,12 @@ final class RehearseCommand implements Callable<Integer> {
             description = "Leave the three members running and say how to reach and stop them.")
     private boolean keep;
 
+    @Mixin private RehearseWithNacos withNacos;
+
     @Override
     public Integer call() throws IOException {
         check();
+        boolean drivesNacos = withNacos.isChosen(spec);
         HomeContents contents = from.isEmpty() ? sample() : HomeReader.read(from);
         if (contents instanceof HomeContents.Refused refused) {
             return refuse(refused.text());
@@ -127,7 +139,14 @@ final class RehearseCommand implements Callable<Integer> {
                             + LaunchSpec.CLASS_PATH_PROPERTY
                             + " is missing. Start the tool by the catamaran script.");
         }
-        return rehearse(base, launch.get());
+        if (!drivesNacos) {
+            return rehearse(base, launch.get());
+        }
+        try {
+            return withNacos.run(spec, base, launch.get(), page, json);
+        } catch (RehearsalRefusal refusal) {
+            return refuse(String.valueOf(refusal.getMessage()));
+        }
     }
 
     private void check() {
@@ -232,7 +251,10 @@ final class RehearseCommand implements Callable<Integer> {
         out.println(json ? JsonReport.of(report) : TextReport.of(report));
         out.flush();
         if (page != null) {
-            Files.writeString(page, HtmlReport.of(report), StandardCharsets.UTF_8);
+            Files.writeString(
+                    page,
+                    HtmlReport.of(report, new ToolVersion().getVersion()[0], Instant.now()),
+                    StandardCharsets.UTF_8);
         }
     }
 }

@@ -1,7 +1,10 @@
 package dev.catamaran.tool.rehearse.report;
 
 import dev.catamaran.tool.rehearse.applications.ApplicationFinding;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,20 +47,22 @@ public final class HtmlReport {
 
     private HtmlReport() {}
 
-    /** The page. */
-    public static String of(RehearsalReport report) {
+    /** The page of a rehearsal that this version ended at this time. */
+    public static String of(RehearsalReport report, String version, Instant ended) {
         String verdict = report.verdict().name().toLowerCase(Locale.ROOT);
         return """
         <!doctype html>
         <html lang="en"><head><meta charset="utf-8"><title>Rehearsal: %s</title>
         <style>%s</style></head><body>
         <h1>Rehearsal of the upgrade</h1>
+        <p class="note">Ended at %s; run by %s.</p>
         <p class="verdict %s"><b>%s</b>: %s</p>
         %s
         <h2>Timeline</h2>
         %s
-        <p class="note">Bars: writes per second, acknowledged above the axis, refused (amber)
-        and unknown (red) attempts below. Violet line: records the mirror trailed by.
+        <p class="note">Bars: attempts to write per second, acknowledged above the axis, refused
+        (amber) and of unknown outcome (red) below. A write that is retried counts once in the
+        tiles of writes and in the steps, and with each attempt here. Violet line: records the mirror trailed by.
         Ephemeral instances: live ones (black line), those of them visible to the subscriber that
         saw the fewest (green area), and all that any one subscriber listed, ended ones included
         (amber line). Red marks: a member killed; green: it served again; dashed: an order.</p>
@@ -72,6 +77,8 @@ public final class HtmlReport {
                 .formatted(
                         verdict,
                         STYLE,
+                        ended.truncatedTo(ChronoUnit.SECONDS),
+                        Html.escape(version),
                         verdict,
                         report.verdict(),
                         Html.escape(report.because()),
@@ -88,6 +95,8 @@ public final class HtmlReport {
                 + fact("acknowledged writes", report.writes().acknowledged())
                 + fact("refused writes", report.writes().refused())
                 + fact("writes of unknown outcome", report.writes().unknown())
+                + fact("refused attempts", attempts(report, Timeline.Second::refused))
+                + fact("attempts of unknown outcome", attempts(report, Timeline.Second::unknown))
                 + fact("records of the homes", report.baseRecords())
                 + fact("lost", report.tally().lost())
                 + fact("resurrected", report.tally().resurrected())
@@ -100,6 +109,11 @@ public final class HtmlReport {
                 + fact("at a planned switch", report.longestSwitchPauseMs() + " ms")
                 + fact("readings (backwards)", reads(report))
                 + "</dl>";
+    }
+
+    /** The sum of one kind of bar in the drawing. */
+    private static long attempts(RehearsalReport report, ToLongFunction<Timeline.Second> kind) {
+        return report.timeline().seconds().stream().mapToLong(kind).sum();
     }
 
     private static String reads(RehearsalReport report) {
@@ -115,9 +129,8 @@ public final class HtmlReport {
     }
 
     private static String steps(RehearsalReport report) {
-        return "<table><tr><th>Began</th><th>Step</th><th>Phase</th><th>Took</th><th>Acked</th>"
-                + "<th>Refused</th><th>Unknown</th><th>Longest pause</th><th>Lag</th>"
-                + "<th>Digest</th></tr>"
+        return "<table><tr><th>Began</th><th>Step</th><th>Phase</th><th>Took</th><th>Acknowledged</th><th>Refused</th><th>Unknown</th><th>Longest"
+                   + " pause</th><th>Lag</th><th>Digest</th></tr>"
                 + report.steps().stream().map(HtmlReport::step).collect(Collectors.joining())
                 + "</table>";
     }

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 final class TimelineSvg {
 
     private static final int WIDTH = 1160;
-    private static final int LEFT = 56;
+    private static final int LEFT = 96;
     private static final int RIGHT = 12;
     private static final int BAND_TOP = 8;
     private static final int BAND_HEIGHT = 26;
@@ -116,8 +116,10 @@ final class TimelineSvg {
             bar("unk", from, zero + 1 + refused, width, unknown, second.unknown() + " unknown", i);
         }
         label(WRITES_TOP + 8, most + "/s");
-        label(WRITES_TOP + WRITES_HEIGHT / 2, "acked");
-        label((int) zero + BELOW_HEIGHT / 2 + 4, "not");
+        label(WRITES_TOP + WRITES_HEIGHT / 2, "acknowledged");
+        label(WRITES_TOP + WRITES_HEIGHT / 2 + 12, "attempts");
+        label((int) zero + BELOW_HEIGHT / 2 - 4, "refused or");
+        label((int) zero + BELOW_HEIGHT / 2 + 8, "unknown");
         label((int) zero + BELOW_HEIGHT + 4, mostBad + "/s");
         add(
                 "<line class=\"axis\" x1=\"%d\" y1=\"%.1f\" x2=\"%d\" y2=\"%.1f\"/>",
@@ -147,8 +149,8 @@ final class TimelineSvg {
                             LAG_TOP + LAG_HEIGHT - up));
         }
         add("<polyline class=\"lag\" points=\"%s\"/>", points.toString().strip());
-        label(LAG_TOP + 8, Long.toString(most));
-        label(LAG_TOP + LAG_HEIGHT, "lag");
+        label(LAG_TOP + 8, most + " records");
+        label(LAG_TOP + LAG_HEIGHT / 2 + 8, "mirror lag");
     }
 
     private void instances() {

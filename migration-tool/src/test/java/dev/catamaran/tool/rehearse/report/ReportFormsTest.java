@@ -3,6 +3,7 @@ package dev.catamaran.tool.rehearse.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.StringReader;
+import java.time.Instant;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -23,15 +24,31 @@ class ReportFormsTest {
                 .isEqualTo("{\"instances\":230,\"missed\":1,\"stale\":1}");
         assertThat(json.path("findings").toString()).contains(finding);
         assertThat(TextReport.of(report)).contains("missed 1, stale 1", finding);
-        assertThat(HtmlReport.of(report)).contains(finding, "MISSED &lt;a&gt;");
+        assertThat(page(report)).contains(finding, "MISSED &lt;a&gt;");
+    }
+
+    private static String page(RehearsalReport report) {
+        return HtmlReport.of(report, "catamaran 1.2", Instant.parse("2026-03-02T09:16:40.5Z"));
+    }
+
+    @Test
+    void thePageHasItsDateAndVersionAndCountsWhatItDraws() {
+        RehearsalReport report = Reports.passed();
+        long refused =
+                report.timeline().seconds().stream().mapToLong(Timeline.Second::refused).sum();
+
+        assertThat(page(report))
+                .contains("2026-03-02T09:16:40Z", "catamaran 1.2", ">acknowledged</text>")
+                .contains("<dt>refused attempts</dt><dd>" + refused + "</dd>")
+                .doesNotContain(">not<", ">acked<");
     }
 
     @Test
     void thePageDrawsVisibleAgainstLiveInstances() {
-        assertThat(HtmlReport.of(Reports.passed()))
+        assertThat(page(Reports.passed()))
                 .contains(
-                        "class=\"live\" points=\"56.0,386.0 1148.0,386.0\"",
-                        "class=\"visible\" points=\"56.0,526 56.0,386.0 1148.0,456.0 1148.0,526\"");
+                        "class=\"live\" points=\"96.0,386.0 1148.0,386.0\"",
+                        "class=\"visible\" points=\"96.0,526 96.0,386.0 1148.0,456.0 1148.0,526\"");
     }
 
     @Test
@@ -95,7 +112,7 @@ class ReportFormsTest {
 
     @Test
     void theHtmlPageStandsAloneAndEscapesWhatItQuotes() {
-        String page = HtmlReport.of(Reports.failed());
+        String page = page(Reports.failed());
 
         assertThat(page)
                 .contains("<b>FAILED</b>: lost 1")

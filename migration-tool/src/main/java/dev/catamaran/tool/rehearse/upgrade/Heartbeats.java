@@ -1,0 +1,77 @@
+package dev.catamaran.tool.rehearse.upgrade;
+
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.LiveServer;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.ServerCall;
+import dev.catamaran.tool.live.ServerReply;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ephemeral instances for the gates to find. Unlike a client, it never registers one again, so an
+ * instance that a server drops stays missing and fails the next gate.
+ */
+final class Heartbeats implements AutoCloseable {
+
+    static final int INSTANCES = 12;
+
+    private static final int INTERVAL_SECONDS = 5;
+
+    private final List<LiveServer> servers;
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(INSTANCES);
+
+    Heartbeats(List<String> nodes, Credentials login) {
+        servers =
+                nodes.stream()
+                        .map(
+                                node ->
+                                        new LiveServer(
+                                                new ServerAddress("http://" + node, "/nacos"),
+                                                login))
+                        .toList();
+    }
+
+    void start() throws IOException {
+        for (int i = 0; i < INSTANCES; i++) {
+            int number = i;
+            ServerReply reply =
+                    servers.get(i % servers.size()).call(call("POST", "/v1/ns/instance", i));
+            if (!reply.isOk()) {
+                throw reply.unexpected();
+            }
+            threads.scheduleAtFixedRate(
+                    () -> beat(number), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private void beat(int number) {
+        for (int i = 0; i < servers.size(); i++) {
+            try {
+                LiveServer server = servers.get((number + i) % servers.size());
+                ServerReply reply = server.once(call("PUT", "/v1/ns/instance/beat", number));
+                if (reply.anyJson().path("code").asInt(0) == 10_200) {
+                    return;
+                }
+            } catch (IOException down) {
+                // the next server is tried, as a client would
+            }
+        }
+    }
+
+    private static ServerCall call(String method, String path, int number) {
+        return ServerCall.of(method, path)
+                .inQuery("serviceName", "CATAMARAN_REHEARSAL@@application-" + number)
+                .inQuery("ip", "127.78.0." + (number + 1))
+                .inQuery("port", "8080");
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        servers.forEach(LiveServer::close);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.catamaran.tool.rehearse.upgrade;
+
+import dev.catamaran.judgement.MemberVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import java.util.zip.ZipException;
+
+/**
+ * The jar of an unpacked Nacos distribution. The folder may be a production installation, so its
+ * settings, scripts, plugins and data are never used.
+ */
+public record NacosBuild(Path folder, MemberVersion version, Path java) {
+
+    static final String JAR = "target/nacos-server.jar";
+
+    /** What the serializers of Nacos reach into; Java 8 ignores these options. */
+    private static final List<String> OPENED =
+            List.of(
+                    "io",
+                    "lang",
+                    "lang.reflect",
+                    "math",
+                    "net",
+                    "text",
+                    "time",
+                    "util",
+                    "util.concurrent",
+                    "util.concurrent.atomic");
+
+    /** The Nacos 1.x of {@code --old}. */
+    public static NacosBuild old(Path folder, Path java) throws IOException, RehearsalRefusal {
+        NacosBuild build = open("--old", folder, java);
+        MemberVersion version = build.version();
+        if (version.major() != 1 || version.minor() != 4 || version.patch() == 0) {
+            throw new RehearsalRefusal(
+                    ("--old %s is Nacos %s. Name a 1.4.1 or later 1.4; for other versions, leave"
+                         + " --old and --new out to rehearse the phases on your records.")
+                            .formatted(folder, version));
+        }
+        if (build.schema().isEmpty()) {
+            throw new RehearsalRefusal(
+                    "--old %s lacks conf/nacos-mysql.sql. Unpack the distribution again."
+                            .formatted(folder));
+        }
+        return build;
+    }
+
+    /** The Nacos 2.x of {@code --new}. */
+    public static NacosBuild next(Path folder, Path java) throws IOException, RehearsalRefusal {
+        NacosBuild build = open("--new", folder, java);
+        if (build.version().major() != 2 || build.version().minor() < 3) {
+            throw new RehearsalRefusal(
+                    "--new %s is Nacos %s. Name one from 2.3 to 2.5."
+                            .formatted(folder, build.version()));
+        }
+        return build;
+    }
+
+    private static NacosBuild open(String option, Path named, Path java)
+            throws IOException, RehearsalRefusal {
+        // an archive unpacks into a folder called nacos
+        Path folder = Files.exists(named.resolve(JAR)) ? named : named.resolve("nacos");
+        Optional<MemberVersion> version =
+                Files.isRegularFile(folder.resolve(JAR))
+                        ? version(folder.resolve(JAR))
+                        : Optional.empty();
+        if (version.isEmpty()) {
+            throw new RehearsalRefusal(
+                    ("%s %s is not a Nacos distribution. Unpack nacos-server-VERSION.tar.gz and"
+                                    + " name the folder that holds %s.")
+                            .formatted(option, named, JAR));
+        }
+        return new NacosBuild(folder.toRealPath(), version.get(), java);
+    }
+
+    private static Optional<MemberVersion> version(Path file) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile())) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(manifest -> manifest.getMainAttributes())
+                    .map(main -> main.getValue(Attributes.Name.IMPLEMENTATION_VERSION))
+                    .flatMap(MemberVersion::parse);
+        } catch (ZipException notAJar) {
+            return Optional.empty();
+        }
+    }
+
+    /** The file that creates its tables in MySQL. */
+    Optional<Path> schema() {
+        return Stream.of("conf/nacos-mysql.sql", "conf/mysql-schema.sql")
+                .map(folder::resolve)
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    /** The command that runs it on a home of the rehearsal. */
+    List<String> command(Path home) {
+        List<String> command = new ArrayList<>(List.of(java.toString()));
+        command.addAll(jvmOptions(home));
+        command.addAll(
+                List.of(
+                        "-Dnacos.standalone=false",
+                        "-Dnacos.home=" + home,
+                        "-Dnacos.logs.path=" + home.resolve("logs"),
+                        "-Dnacos.server.ip=" + Servers.HOST,
+                        "-jar",
+                        folder.resolve(JAR).toString(),
+                        "--spring.config.additional-location=file:" + home.resolve("conf") + "/"));
+        return command;
+    }
+
+    /** Small and quick to start, since four servers share the machine for some minutes. */
+    static List<String> jvmOptions(Path userHome) {
+        List<String> options =
+                new ArrayList<>(
+                        List.of(
+                                "-Xms192m",
+                                "-Xmx1g",
+                                "-XX:+UseSerialGC",
+                                "-XX:MetaspaceSize=128m",
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+IgnoreUnrecognizedVMOptions",
+                                "-Duser.home=" + userHome));
+        OPENED.forEach(name -> options.add("--add-opens=java.base/java." + name + "=ALL-UNNAMED"));
+        return options;
+    }
+}
