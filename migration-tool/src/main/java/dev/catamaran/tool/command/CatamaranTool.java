@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "VERB",
         subcommands = {
             RehearseCommand.class,
+            UpgradeCommand.class,
             StatusCommand.class,
             PhaseCommand.class,
             HoldCommand.class,

@@ -11,6 +11,7 @@ import dev.catamaran.tool.migrate.JobArguments;
 import dev.catamaran.tool.migrate.MigrationSettings;
 import dev.catamaran.tool.migrate.Scope;
 import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -107,6 +108,11 @@ final class JobsResumeCommand implements Callable<Integer> {
     private static Optional<String> notHere(Job job, Optional<HomeOrder> order) {
         if (job.state().isFinished() || job.verb().equals(MigrateCommand.VERB)) {
             return Optional.empty();
+        }
+        if (job.verb().equals(UpgradeJob.VERB)) {
+            return Optional.of(
+                    "job %s goes on by its own verb, which has the options for it: catamaran upgrade [rollback] %s"
+                            .formatted(job.id(), job.arguments().get(UpgradeJob.FILE)));
         }
         if (order.isEmpty()) {
             return Optional.of(
