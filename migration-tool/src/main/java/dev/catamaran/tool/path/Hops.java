@@ -196,24 +196,30 @@ final class Hops {
                         ? ceilDiv(10 * s.records().getAsLong(), SERVER_RECORDS_PER_10_SECONDS)
                         : 0;
         boolean inMemoryOnly = s.source().releases().stream().anyMatch(Hops::inMemoryOnly);
-        String homes = s.from().below2() ? ". --from also takes the home of a stopped server" : "";
+        String homes =
+                s.from().below2()
+                        ? ". Without --include, --from also takes the home of a stopped server"
+                        : "";
         return new Hop(
-                "carry the persistent records over",
+                "carry the persistent records and the configuration over",
                 s.from(),
                 s.to(),
                 "services, clusters with their checkers, instances with weight, metadata and"
-                        + " overrides, all namespaces; every record is read back and compared"
+                    + " overrides, configurations, namespaces and users; every record is read back"
+                    + " and compared"
                         + (inMemoryOnly
                                 ? ". The files of 1.3.1 and 1.3.2 do not hold all records: read a"
                                         + " live member"
                                 : homes),
                 List.of(
-                        "namespaces that the new console does not show yet are created, named like"
-                                + " their id: rename them there"),
+                        "for users, roles and permissions both databases are named: add --from-db"
+                                + " JDBC_URL --to-db JDBC_URL"),
                 List.of(
-                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848 --dry-run",
-                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848",
-                        "catamaran verify http://NODE:8848 http://NEW:8848"),
+                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848 --include"
+                                + " all --dry-run",
+                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848 --include"
+                                + " all",
+                        "catamaran verify http://NODE:8848 http://NEW:8848 --include all"),
                 seconds,
                 false);
     }
@@ -234,13 +240,13 @@ final class Hops {
                 "consumers see both sides only if providers of a service and its consumers move"
                         + " together; services that call each other move as one group",
                 List.of(
-                        "configuration is copied by its own tools; this carries naming records",
-                        "migrate has run for the last time before the first client moves: a later"
-                                + " run would bring back instances that were deregistered at NEW"),
+                        "migrate runs with the journal of its first run, by which it knows what has"
+                                + " changed at NEW since"),
                 List.of(
                         "# point the clients to NEW, group by group",
-                        "catamaran verify http://NODE:8848 http://NEW:8848      # lists what has"
-                                + " changed since, on either side",
+                        "catamaran migrate --from http://NODE:8848 --to http://NEW:8848 --include"
+                            + " all --keep-target      # carries late changes, and undoes none at"
+                            + " NEW",
                         "catamaran backup HOME --to STORE      # each old node, stopped"),
                 0,
                 true);

@@ -101,7 +101,12 @@ class PlanCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.3.2, 2.5.1, embedded", "1.4.2, 3.0.3, external", "2.0.4, 2.5.x, unknown"})
+    @CsvSource({
+        "1.3.2, 2.5.1, embedded",
+        "1.4.2, 3.0.3, external",
+        "2.0.4, 2.5.x, unknown",
+        "3.0.1, 3.1.0, external"
+    })
     void everyCommandOfAPlanParses(String from, String to, String storage) {
         run("plan", "--from", from, "--to", to, "--storage", storage, "--json");
         JsonNode plan = JsonMapper.shared().readTree(out.toString());

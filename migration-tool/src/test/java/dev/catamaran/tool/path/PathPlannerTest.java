@@ -127,11 +127,15 @@ class PathPlannerTest {
     }
 
     @Test
-    void migratesNothingOnceClientsHaveMoved() {
-        List<Hop> hops = way(situation("1.4.2", "2.5.1"), Kind.PARALLEL).hops();
+    void carriesEverythingAndUndoesNoNewerWriteOnceClientsHaveMoved() {
+        List<Hop> hops = way(situation("3.0.1", "3.1.0"), Kind.PARALLEL).hops();
 
-        assertThat(hops.get(hops.size() - 1).commands())
-                .noneMatch(command -> command.contains("catamaran migrate"));
+        assertThat(hops.get(1).commands()).allMatch(command -> command.contains("--include all"));
+        assertThat(hops.get(2).commands())
+                .filteredOn(command -> command.startsWith("catamaran migrate"))
+                .singleElement()
+                .asString()
+                .contains("--keep-target");
     }
 
     @Test
