@@ -232,6 +232,44 @@ final class Hops {
         return from.compareTo(Releases.v("1.3.1")) == 0 || from.compareTo(Releases.v("1.3.2")) == 0;
     }
 
+    /** The bridge takes an old cluster of 1.1 to 2.x and a new one of 2.x or 3.x. */
+    static boolean canBridge(Situation s) {
+        return !Releases.isBelow(s.from(), Releases.v("1.1.0"))
+                && s.source().newest().major() < 3
+                && !s.target().oldest().below2();
+    }
+
+    static Hop bridgeClients(Situation s) {
+        String clusters = " --old NODE:8848,OTHER:8848 --new NEW:8848";
+        return new Hop(
+                "bridge the clusters, move the clients, then stop the old cluster",
+                s.from(),
+                s.to(),
+                "the bridge keeps the providers of each cluster visible in the other, so"
+                        + " applications move one at a time, in any order",
+                List.of(
+                        "--old and --new name every member",
+                        "configurations are edited in the old cluster until the bridge is finished",
+                        "a persistent instance that migrate has carried is changed or removed in"
+                            + " both clusters; to let the bridge do that, migrate with --include"
+                            + " configs,namespaces,users",
+                        "migrate is run again only with --keep-target, or it would undo newer"
+                                + " writes at NEW"),
+                List.of(
+                        "catamaran bridge run" + clusters + " --configs --dry-run",
+                        "catamaran bridge run"
+                                + clusters
+                                + " --configs      # keep it running, best on two hosts",
+                        "# point the applications to NEW, one at a time",
+                        "catamaran bridge report"
+                                + clusters
+                                + "      # exits with 0 once nobody uses the old cluster",
+                        "catamaran bridge finish" + clusters,
+                        "catamaran backup HOME --to STORE      # each old node, stopped"),
+                0,
+                true);
+    }
+
     static Hop moveClients(Situation s) {
         return new Hop(
                 "move the clients, then stop the old cluster",

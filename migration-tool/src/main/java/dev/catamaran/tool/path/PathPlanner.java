@@ -147,7 +147,10 @@ public final class PathPlanner {
         }
         return new Way(
                 Kind.PARALLEL,
-                List.of(Hops.fresh(s), Hops.copy(s), Hops.moveClients(s)),
+                List.of(
+                        Hops.fresh(s),
+                        Hops.copy(s),
+                        Hops.canBridge(s) ? Hops.bridgeClients(s) : Hops.moveClients(s)),
                 stops,
                 risks);
     }

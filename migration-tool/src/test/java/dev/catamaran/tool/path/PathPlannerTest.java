@@ -152,6 +152,14 @@ class PathPlannerTest {
     }
 
     @Test
+    void movesTheClientsOverABridgeWhereOneCanRun() {
+        assertThat(PathText.of(situation("1.4.6", "2.5.1")))
+                .containsSubsequence("bridge run", "bridge report", "bridge finish");
+        assertThat(PathText.of(situation("2.5.1", "1.4.8"))).doesNotContain("catamaran bridge");
+        assertThat(PathText.of(situation("3.0.3", "3.1.0"))).doesNotContain("catamaran bridge");
+    }
+
+    @Test
     void knowsThatLate14WritesANewerRocksDbThanEvery20Reads() {
         assertThat(ids(way(situation("1.4.6", "2.0.4"), Kind.ROLLING)))
                 .containsExactly("rocksdb-downgrade");
