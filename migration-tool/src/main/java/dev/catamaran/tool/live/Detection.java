@@ -2,6 +2,7 @@ package dev.catamaran.tool.live;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Finds out what a server is from what it answers; changes nothing. */
@@ -23,17 +24,20 @@ public final class Detection {
      * @throws IOException if it cannot be reached
      */
     public static ServerKind of(LiveServer server) throws IOException {
+        // a member that is out of service answers only beside the context path
+        Optional<ServerKind> member = memberIfReachable(server);
+        if (member.isPresent()) {
+            return member.get();
+        }
         // waits for a server that is only just starting, and fails for one that is not there
         ServerReply state = server.call(ServerCall.of("GET", "/v1/console/server/state"));
         if (state.redirect().isPresent()) {
             throw new RefusedException(
                     server.address() + " is not the server itself. " + state.redirect().get());
         }
-        // outside the context path a gateway may answer anything
-        ServerReply member = server.probe(ServerCall.atRoot("/catamaran/v1/status"));
-        if (member.isOk() && member.anyJson().has("phase")) {
-            return new ServerKind(
-                    Generation.CATAMARAN, member.anyJson().path("version").asString(""));
+        member = member(server);
+        if (member.isPresent()) {
+            return member.get();
         }
         String version = version(state);
         if (version.isEmpty()) {
@@ -45,6 +49,29 @@ public final class Detection {
             }
         }
         return version.isEmpty() ? byTraits(server) : byVersion(server, version);
+    }
+
+    /** Outside the context path a gateway may answer anything, so only a member's status counts. */
+    private static Optional<ServerKind> member(LiveServer server) throws IOException {
+        ServerReply status = server.probe(ServerCall.atRoot("/catamaran/v1/status"));
+        return status.isOk() && status.anyJson().has("phase")
+                ? Optional.of(
+                        new ServerKind(
+                                Generation.CATAMARAN,
+                                status.anyJson().path("version").asString("")))
+                : Optional.empty();
+    }
+
+    private static Optional<ServerKind> memberIfReachable(LiveServer server)
+            throws RefusedException {
+        try {
+            return member(server);
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            // the next request waits for the server, and reports it if it stays away
+            return Optional.empty();
+        }
     }
 
     private static String version(LiveServer server, String path) throws IOException {

@@ -77,6 +77,18 @@ class LiveServerTest {
     }
 
     @Test
+    void knowsAMemberThatIsOutOfService() throws IOException {
+        serve(
+                path ->
+                        path.startsWith("/catamaran/")
+                                ? Answer.ok("{\"phase\":\"LEGACY\"}")
+                                : new Answer(503, "out of service"));
+        try (LiveServer server = server("", Credentials.NONE)) {
+            assertThat(Detection.of(server).generation()).isEqualTo(Generation.CATAMARAN);
+        }
+    }
+
+    @Test
     void showsWhereARedirectLeads() throws IOException {
         serve(path -> new Answer(301, ""));
         try (LiveServer server = server("", Credentials.NONE)) {
