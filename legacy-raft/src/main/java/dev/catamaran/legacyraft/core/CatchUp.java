@@ -23,6 +23,9 @@ final class CatchUp {
 
     Set<String> asked = Set.of();
 
+    /** The target's items before this index are held or fetched. */
+    int done;
+
     CatchUp(long ballot, Beat target, Map<String, Datum> fetched, long replyId, long replyByMs) {
         this.ballot = ballot;
         this.target = target;
@@ -39,6 +42,7 @@ final class CatchUp {
         this.replyByMs = other.replyByMs;
         this.fetchId = other.fetchId;
         this.asked = other.asked;
+        this.done = other.done;
     }
 
     /** The same with the fetch that is under way, to the version of a newer beat. */

@@ -100,14 +100,16 @@ final class CatchUpHandler {
             return;
         }
         List<String> missing = new ArrayList<>();
-        for (Beat.Item item : running.target.items()) {
-            // the cheap look first: this goes over all that was fetched, for every batch
+        List<Beat.Item> items = running.target.items();
+        for (Beat.Item item : items.subList(running.done, items.size())) {
             if (!matches(running.fetched.get(item.key()), item)
                     && !matches(held.datums().get(item.key()).orElse(null), item)) {
                 missing.add(item.key());
                 if (missing.size() == BATCH) {
                     break;
                 }
+            } else if (missing.isEmpty()) {
+                running.done++;
             }
         }
         if (missing.isEmpty()) {
@@ -134,7 +136,13 @@ final class CatchUpHandler {
                 puts.add(datum);
                 datums = datums.with(item.key(), datum);
                 tombstones = tombstones.without(item.key());
-                changed.add(item.key());
+                // a datum that only got a position need not be read again
+                if (!held.datums()
+                        .get(item.key())
+                        .map(Datum::value)
+                        .equals(Optional.of(datum.value()))) {
+                    changed.add(item.key());
+                }
             }
         }
         List<Tombstone> deletes = new ArrayList<>();
@@ -148,12 +156,13 @@ final class CatchUpHandler {
             }
         }
         context.held = held.at(target, datums, tombstones);
+        boolean same = puts.isEmpty() && deletes.isEmpty();
         context.emit(
-                changed.isEmpty()
+                same
                         ? new Effect.SavePosition(target)
                         : new Effect.SaveVersion(puts, deletes, target));
         context.dropCatchUp();
-        if (!changed.isEmpty()) {
+        if (!same) {
             context.note(
                     "caught-up position="
                             + target
@@ -161,6 +170,8 @@ final class CatchUpHandler {
                             + puts.size()
                             + " deleted="
                             + deletes.size());
+        }
+        if (!changed.isEmpty()) {
             context.emit(new Effect.Changed(changed));
         }
     }

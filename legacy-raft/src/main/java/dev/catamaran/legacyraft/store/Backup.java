@@ -30,7 +30,9 @@ final class Backup {
                             .toList();
             for (Path file : files) {
                 Path copy = target.resolve(home.naming().relativize(file).toString());
-                Files.createDirectories(copy.getParent());
+                if (!Files.isDirectory(copy.getParent())) {
+                    Files.createDirectories(copy.getParent());
+                }
                 Files.copy(file, copy);
             }
         }

@@ -152,17 +152,21 @@ final class DatumFiles {
                 && Arrays.equals(Files.readAllBytes(file), bytes);
     }
 
-    /** Removes a key's files; what no member of ours wrote is archived. */
-    void remove(String key) throws IOException {
+    /**
+     * Removes a key's files; what Nacos wrote is archived, unless it was adopted and so is in the
+     * backup.
+     */
+    void remove(String key, boolean adopted) throws IOException {
         written.remove(key);
         Path file = path(key);
         setTwinsAside(key);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             boolean foreign =
-                    DatumForm.decodeStored(readText(file))
-                            .value()
-                            .map(datum -> datum.position().equals(Position.NONE))
-                            .orElse(true);
+                    !adopted
+                            && DatumForm.decodeStored(readText(file))
+                                    .value()
+                                    .map(datum -> datum.position().equals(Position.NONE))
+                                    .orElse(true);
             if (foreign) {
                 Path kept = SafeFiles.setAside(file, home.archive().resolve("removed"));
                 LOG.info("foreign-datum-archived key={} file={}", key, kept);
@@ -170,6 +174,10 @@ final class DatumFiles {
                 Files.delete(file);
             }
         }
+    }
+
+    boolean hasTwins(String key) {
+        return twins.containsKey(key);
     }
 
     private void setTwinsAside(String key) throws IOException {

@@ -50,6 +50,7 @@ public final class FileLegacyStore implements LegacyStore {
     private final KeyLog keyLog;
     private final HeldBackLog heldBack;
     private final Takeover takeover;
+    private final AdoptedFiles adopted;
 
     /** Files that were written or removed and that the disk may not know of. */
     private final Set<Path> unsynced = new LinkedHashSet<>();
@@ -72,6 +73,7 @@ public final class FileLegacyStore implements LegacyStore {
         this.journal = new Journal(this.home.journal());
         this.keyLog = new KeyLog(this.home.keys(), files);
         this.heldBack = new HeldBackLog(this.home.heldBack(), files);
+        this.adopted = new AdoptedFiles(this.home.adopted(), files);
         this.takeover = new Takeover(this.home, files, ownFiles, datumFiles);
     }
 
@@ -87,11 +89,15 @@ public final class FileLegacyStore implements LegacyStore {
             writeAgain();
         }
         version = ownFiles.readVersion();
+        if (!adopted.read()) {
+            loseAdopted();
+        }
         DatumFiles.Reading reading = datumFiles.read();
         KeyMap<Datum> datums = KeyMap.empty();
         reached = version.position();
         for (Datum read : reading.datums().values()) {
-            Datum datum = version.foreign() ? read.at(Position.NONE) : read;
+            Datum found = adopted.found(read, !datumFiles.hasTwins(read.key()));
+            Datum datum = version.foreign() ? found.at(Position.NONE) : found;
             datums = datums.with(datum.key(), datum);
             reached = reached.max(datum.position());
         }
@@ -110,7 +116,7 @@ public final class FileLegacyStore implements LegacyStore {
                 continue;
             }
             if (datum.isPresent()) {
-                datumFiles.remove(key);
+                datumFiles.remove(key, adopted.replace(key));
                 datums = datums.without(key);
             }
             tombstones = tombstones.with(tombstone);
@@ -123,6 +129,9 @@ public final class FileLegacyStore implements LegacyStore {
         setBrokenAside(reading.broken());
         missOwn();
         missLost(datums, opened);
+        if (!opened && datums.size() >= AdoptedFiles.MANY) {
+            takeover.backUpAhead();
+        }
         long term = ownFiles.readTerm();
         PledgeFiles.Pledge pledge = pledgeFiles.read(reached.ballot(), term);
         boolean whole = !version.mixed() && !version.damaged();
@@ -159,6 +168,7 @@ public final class FileLegacyStore implements LegacyStore {
             ownFiles.writeVersion(OwnFiles.Version.FOREIGN);
             keyLog.forget();
             heldBack.forget();
+            adopted.forget();
             journal.clear();
             ownFiles.takeTermOver();
             return;
@@ -230,6 +240,17 @@ public final class FileLegacyStore implements LegacyStore {
                     file,
                     kept);
         }
+    }
+
+    /** Without their positions the records are of no one version, until a leader has named one. */
+    private void loseAdopted() throws IOException {
+        LOG.warn(
+                "adopted-list-broken kept={} advice=this member does not lead until a leader has"
+                        + " told it what there is",
+                SafeFiles.copyAside(home.adopted(), home.quarantine()));
+        version = new OwnFiles.Version(version.position(), true, true, version.foreign());
+        ownFiles.writeVersion(version);
+        adopted.forget();
     }
 
     private void missOwn() throws IOException {
@@ -316,12 +337,13 @@ public final class FileLegacyStore implements LegacyStore {
         changes.forEach(change -> newest.put(change.key(), change));
         for (Change change : newest.values()) {
             if (change instanceof Change.Put put) {
+                adopted.replace(put.key());
                 unsynced.add(datumFiles.write(put.datum()));
                 ownFiles.unbury(put.key());
                 keyLog.has(put.key());
             } else if (change instanceof Change.Delete delete) {
                 ownFiles.bury(delete.tombstone());
-                datumFiles.remove(delete.key());
+                datumFiles.remove(delete.key(), adopted.replace(delete.key()));
                 keyLog.hasNot(delete.key());
                 unsynced.add(datumFiles.path(delete.key()));
             }
@@ -347,7 +369,7 @@ public final class FileLegacyStore implements LegacyStore {
         settle();
         mark(new OwnFiles.Version(reached, true, version.damaged(), version.foreign()));
         List<Change> changes = new ArrayList<>();
-        next.puts().forEach(datum -> changes.add(new Change.Put(datum)));
+        adopted.adopt(next.puts()).forEach(datum -> changes.add(new Change.Put(datum)));
         next.deletes().forEach(gone -> changes.add(new Change.Delete(gone)));
         writeFiles(changes);
         settle();

@@ -67,6 +67,11 @@ record Home(Path root) {
         return legacy().resolve("journal.log");
     }
 
+    /** See {@link AdoptedFiles}. */
+    Path adopted() {
+        return legacy().resolve("adopted.log");
+    }
+
     Path unfinished() {
         return legacy().resolve("unfinished");
     }

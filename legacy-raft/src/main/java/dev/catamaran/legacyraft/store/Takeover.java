@@ -25,6 +25,7 @@ final class Takeover {
     private final SafeFiles files;
     private final OwnFiles ownFiles;
     private final DatumFiles datumFiles;
+    private String takenAhead = "";
 
     Takeover(Home home, SafeFiles files, OwnFiles ownFiles, DatumFiles datumFiles) {
         this.home = home;
@@ -67,10 +68,25 @@ final class Takeover {
         return last;
     }
 
+    /**
+     * Takes the first backup before the member takes part: copying a large home during its first
+     * vote would outlast the election.
+     */
+    void backUpAhead() {
+        try {
+            takenAhead = backUp();
+        } catch (IOException e) {
+            LOG.warn(
+                    "home-not-backed-up because={} advice=free disk space; it is tried again before"
+                            + " the first write",
+                    e.toString());
+        }
+    }
+
     /** Gives back the copy's place in the home; empty if there is nothing to copy. */
     String backUp() throws IOException {
-        if (!Files.isDirectory(home.naming())) {
-            return "";
+        if (!takenAhead.isEmpty() || !Files.isDirectory(home.naming())) {
+            return takenAhead;
         }
         Path taken = Backup.take(home);
         LOG.info("home-backed-up folder={}", taken);
@@ -80,5 +96,6 @@ final class Takeover {
     /** From now on the home is written. */
     void finish(String backup) throws IOException {
         files.write(home.opened(), "{\"format\":1,\"backup\":\"" + backup + "\"}", true);
+        takenAhead = "";
     }
 }

@@ -31,6 +31,8 @@ public final class DatumReads {
     public static final String VERSION = "catamaranVersion";
 
     static final String INVENTORY = "/catamaran/v1/internal/legacy/inventory";
+    static final String SUMMARIES = "/catamaran/v1/internal/legacy/summaries";
+
     private static final String DATUM = RaftTransport.BASE + "/datum?";
 
     /**

@@ -6,6 +6,7 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.legacyraft.core.Beat;
 import dev.catamaran.legacyraft.core.Effect;
 import dev.catamaran.legacyraft.core.Event;
+import dev.catamaran.legacyraft.core.Held;
 import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.legacyraft.store.FileLegacyStore;
@@ -54,6 +55,9 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     /** Longest wait for the last changes of the mirror before the files are archived. */
     private static final Duration LAST_CHANGES = Duration.ofSeconds(3);
 
+    private static final Duration ASK_AGAIN = Duration.ofMillis(250);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
+
     private final String self;
     private final FileLegacyStore store;
     private final TransitionWatch watch;
@@ -64,6 +68,13 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     private final LegacyLeaderClient leaderClient;
     private final BesideReal besideReal;
     private final ForwardedCommandHandler forwarded;
+
+    /**
+     * The last ballot whose leader has told this member that it takes writes. Written by the loop.
+     */
+    private volatile long servingBallot;
+
+    private long askedNanos = System.nanoTime() - ASK_AGAIN.toNanos();
 
     /**
      * A stack; touches nothing before {@link #start()}.
@@ -86,7 +97,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         this.store = new FileLegacyStore(home);
         this.watch = requireNonNull(watch, "watch is null");
         this.loop = new RaftLoop(settings, store, new Inside());
-        this.calls = new RaftTransport(client, loop::post);
+        this.calls =
+                new RaftTransport(
+                        client,
+                        loop::post,
+                        () -> loop.current().map(MemberState::held).orElse(Held.EMPTY));
         this.writeHandler = new LegacyWriteHandler(loop, table, watch, clockwork);
         this.leaderClient = new LegacyLeaderClient(client, System::nanoTime);
         this.besideReal = new BesideReal(loop, client, leaderClient, watch, ours);
@@ -243,7 +258,38 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     public StackStatus status() {
         TreeMap<String, String> leaders = new TreeMap<>();
         leaders.put(GROUP, leader().orElse(""));
-        return new StackStatus(leaders, leader().isPresent(), StackDetail.of(this, loop, table));
+        return new StackStatus(
+                leaders,
+                loop.state().filter(this::takesWrites).isPresent(),
+                StackDetail.of(this, loop, table));
+    }
+
+    /**
+     * A leader that is elected may still be uniting the members' files, or bringing a majority to
+     * its version. Its followers ask it; by the rules of 1.x they have no way to.
+     */
+    private boolean takesWrites(MemberState state) {
+        if (state.leader().isEmpty() || state.isLeader()) {
+            return state.isServing();
+        }
+        return rules() != LegacySettings.Rules.OWN || servingBallot == state.held().ballot();
+    }
+
+    /** Loop thread. */
+    private void askWhetherLeaderServes(MemberState state) {
+        long ballot = state.held().ballot();
+        boolean hasLeadersVersion = state.reached().ballot() == ballot;
+        if (state.isLeader()
+                || state.leader().isEmpty()
+                || !hasLeadersVersion
+                || takesWrites(state)
+                || System.nanoTime() - askedNanos < ASK_AGAIN.toNanos()) {
+            return;
+        }
+        askedNanos = System.nanoTime();
+        leaderClient
+                .barrier(state.leader().get(), ASK_TIMEOUT)
+                .thenRun(() -> loop.run(() -> servingBallot = Math.max(servingBallot, ballot)));
     }
 
     @Override
@@ -404,6 +450,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         @Override
         public void performed(MemberState state) {
             table.shows(state);
+            askWhetherLeaderServes(state);
         }
     }
 }

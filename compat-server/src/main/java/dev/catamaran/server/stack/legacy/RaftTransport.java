@@ -5,6 +5,8 @@ import dev.catamaran.legacyraft.core.Change;
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Effect;
 import dev.catamaran.legacyraft.core.Event;
+import dev.catamaran.legacyraft.core.Held;
+import dev.catamaran.legacyraft.core.Position;
 import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.legacyraft.wire.BeatForm;
 import dev.catamaran.legacyraft.wire.CommitForm;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +70,8 @@ final class RaftTransport {
 
     private final MemberClient client;
     private final DatumReads reads;
+    private final FirstStartReads firstStart;
+    private final Supplier<Held> held;
     private final Consumer<Event> events;
 
     /** By member, the fetches that no other one waits for. Loop thread only. */
@@ -89,13 +94,23 @@ final class RaftTransport {
     private byte[] lastCommitBody = NO_BODY;
 
     RaftTransport(MemberClient client, Consumer<Event> events) {
+        this(client, events, () -> Held.EMPTY);
+    }
+
+    /** A transport that asks for no value of a first version that {@code held} has already. */
+    RaftTransport(MemberClient client, Consumer<Event> events, Supplier<Held> held) {
         this.client = client;
         this.reads = new DatumReads(client);
+        this.firstStart = new FirstStartReads(client, reads);
+        this.held = held;
         this.events = events;
     }
 
     /** Sends what there is to send; false if the effect is no message. */
     boolean send(Effect effect) {
+        if (!isFirstStart(held.get())) {
+            firstStart.forget();
+        }
         if (effect instanceof Effect.SendVote vote) {
             vote(vote);
         } else if (effect instanceof Effect.SendBeat beat) {
@@ -223,9 +238,12 @@ final class RaftTransport {
         open.removeIf(CompletableFuture::isDone);
         CompletableFuture<?> turn =
                 open.size() < MAX_FETCHES ? CompletableFuture.completedFuture(true) : open.remove();
+        Held own = held.get();
         CompletableFuture<List<Datum>> read =
-                turn.thenCompose(
-                        any -> reads.ofKeys(fetch.member(), fetch.keys(), fetch.version()));
+                isFirstStart(own) && !fetch.version().equals(Position.NONE)
+                        ? firstStart.fetch(fetch, own.datums())
+                        : turn.thenCompose(
+                                any -> reads.ofKeys(fetch.member(), fetch.keys(), fetch.version()));
         open.add(read);
         read.whenComplete(
                 (datums, failure) ->
@@ -244,7 +262,11 @@ final class RaftTransport {
             return;
         }
         String member = wanted.member();
-        reads.all(member, () -> events.accept(new Event.InventoryComes(member, wanted.ballot())))
+        Runnable comes = () -> events.accept(new Event.InventoryComes(member, wanted.ballot()));
+        Held own = held.get();
+        (isFirstStart(own)
+                        ? firstStart.inventory(member, own.datums(), comes)
+                        : reads.all(member, comes))
                 .whenComplete(
                         (datums, failure) -> {
                             inventories.remove(wanted);
@@ -255,6 +277,10 @@ final class RaftTransport {
                                                     member, wanted.ballot(), datums)
                                             : new Event.InventoryFailed(member, wanted.ballot()));
                         });
+    }
+
+    private static boolean isFirstStart(Held own) {
+        return own.position().index() == 0 && own.datums().size() > 0;
     }
 
     /** The core asks again and again; why that is in vain is said once. */

@@ -12,6 +12,7 @@ import dev.catamaran.legacyraft.wire.DatumForm;
 import dev.catamaran.legacyraft.wire.NamesForm;
 import dev.catamaran.legacyraft.wire.PeerForm;
 import dev.catamaran.legacyraft.wire.PublishForm;
+import dev.catamaran.legacyraft.wire.Summary;
 import dev.catamaran.legacyraft.wire.WireLimits;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.v1.LegacyKey;
@@ -295,6 +296,21 @@ final class LegacyRaftController {
     @GetMapping(INTERNAL + "/inventory")
     ResponseEntity<String> inventory(@RequestParam(defaultValue = "") String after) {
         return state(state -> DatumReads.part(state.held().datums(), after));
+    }
+
+    /** The datums of a version without their values. */
+    @GetMapping(INTERNAL + "/summaries")
+    ResponseEntity<String> summaries(@RequestParam(DatumReads.VERSION) long version) {
+        return stack.state()
+                .map(
+                        state ->
+                                text(
+                                        200,
+                                        Summary.encode(
+                                                state.datumsAt(version).values().stream()
+                                                        .map(Summary::of)
+                                                        .toList())))
+                .orElseGet(() -> text(500, STOPPED));
     }
 
     /** What only a member of the HTTP raft answers, as real servers do it. */

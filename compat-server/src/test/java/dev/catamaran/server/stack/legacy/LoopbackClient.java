@@ -7,6 +7,7 @@ import dev.catamaran.legacyraft.wire.CommitForm;
 import dev.catamaran.legacyraft.wire.DatumForm;
 import dev.catamaran.legacyraft.wire.NamesForm;
 import dev.catamaran.legacyraft.wire.PeerForm;
+import dev.catamaran.legacyraft.wire.Summary;
 import dev.catamaran.legacyraft.wire.WireLimits;
 import dev.catamaran.server.member.MemberClient;
 import java.net.ConnectException;
@@ -93,6 +94,24 @@ final class LoopbackClient implements MemberClient {
                                     DatumReads.part(
                                             stack.state().orElseThrow().held().datums(),
                                             decode(parts[1].substring("after=".length())))));
+            case "summaries" ->
+                    CompletableFuture.completedFuture(
+                            new RaftReply(
+                                    200,
+                                    Summary.encode(
+                                            stack
+                                                    .state()
+                                                    .orElseThrow()
+                                                    .datumsAt(
+                                                            Long.parseLong(
+                                                                    parts[1].substring(
+                                                                            DatumReads.VERSION
+                                                                                            .length()
+                                                                                    + 1)))
+                                                    .values()
+                                                    .stream()
+                                                    .map(Summary::of)
+                                                    .toList())));
             case "names" ->
                     CompletableFuture.completedFuture(
                             new RaftReply(
