@@ -77,6 +77,7 @@ public final class AccessRules {
                 "/ns/raft/** /ns/distro/** /ns/service/status /core/cluster/report"
                         + " /cs/communication/**");
         add(Rule.OPEN, ANY, "/catamaran/v1", "/internal/**");
+        add(Rule.OPEN, "GET", "", "/actuator/health /nacos/actuator/health");
 
         add(
                 Rule.INSPECT,

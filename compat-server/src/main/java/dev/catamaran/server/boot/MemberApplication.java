@@ -123,7 +123,7 @@ class MemberApplication {
         Map<String, Object> properties = new HashMap<>();
         // a member started in a Nacos folder must not take its application.properties for Spring's
         properties.put("spring.config.location", "optional:classpath:/no-application.properties");
-        properties.put("server.address", settings.ip());
+        properties.put("server.address", settings.clientBindHost());
         properties.put("server.port", settings.port());
         properties.put("server.shutdown", "graceful");
         properties.put("spring.lifecycle.timeout-per-shutdown-phase", "3s");

@@ -200,6 +200,9 @@ class NamingBeans {
                                         1,
                                         1,
                                         TimeUnit.SECONDS),
-                        () -> port.open(settings.self(), RpcPort.FOR_CLIENTS)));
+                        () ->
+                                port.open(
+                                        settings.clientBindHost() + ":" + settings.port(),
+                                        RpcPort.FOR_CLIENTS)));
     }
 }

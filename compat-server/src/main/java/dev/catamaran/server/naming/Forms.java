@@ -122,7 +122,12 @@ public final class Forms {
         JsonNode node = object(text, "healthChecker");
         String type = node.path("type").asString("");
         return FieldJson.readChecker(node)
-                .orElseThrow(() -> BadRequest.illegal("unknown health checker type: " + type));
+                .orElseThrow(
+                        () ->
+                                BadRequest.illegal(
+                                        "unknown health checker type: "
+                                                + type
+                                                + " (healthChecker)"));
     }
 
     /** Reads a parameter that holds a JSON object. */

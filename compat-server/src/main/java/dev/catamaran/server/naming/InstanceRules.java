@@ -105,7 +105,8 @@ public final class InstanceRules {
             throw BadRequest.illegal(
                     "Param 'cluster' is illegal, illegal characters should not appear in the param."
                         + " The cluster name can only have these characters: 0-9a-zA-Z-, current: "
-                            + name);
+                            + name
+                            + " (clusterName)");
         }
         return name;
     }

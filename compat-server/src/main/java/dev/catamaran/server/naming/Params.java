@@ -99,7 +99,7 @@ public final class Params {
     public int port(String name) {
         int port = requiredInt(name);
         if (port < 0 || port > 65_535) {
-            throw BadRequest.illegal("port out of range 0-65535: " + port);
+            throw BadRequest.illegal("port out of range 0-65535: " + port + " (" + name + ")");
         }
         return port;
     }

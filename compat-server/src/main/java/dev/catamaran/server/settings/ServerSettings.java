@@ -35,6 +35,7 @@ import java.util.function.Supplier;
  * @param home the home directory, absolute
  * @param ip address this member binds to and is known by
  * @param port HTTP port
+ * @param listensEverywhere whether the ports for clients are bound on every interface
  * @param members addresses of all members at the start, sorted, self included
  * @param plan what was told beside the list, and by which it is understood
  * @param listSource where the list is written that this member watches; empty if it was told the
@@ -67,6 +68,7 @@ public record ServerSettings(
         Path home,
         String ip,
         int port,
+        boolean listensEverywhere,
         List<String> members,
         MemberPlan plan,
         Optional<ListSource> listSource,
@@ -215,5 +217,11 @@ public record ServerSettings(
                                 DowngradePolicy.valueOf(
                                         downgradePolicy().toUpperCase(Locale.ROOT)));
         return targetVersion().map(judged::withTargetVersion).orElse(judged);
+    }
+
+    /** The address that the HTTP port and the clients' gRPC port are bound to. */
+    public String clientBindHost() {
+        // Java binds this wildcard for IPv6 as well, where the machine has it
+        return listensEverywhere ? "0.0.0.0" : ip;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 public enum SettingKey {
     HOME("catamaran.home", "./catamaran-home", "a directory"),
     ADDRESS("catamaran.address", "127.0.0.1:8848", MemberListText.FORM),
+    LISTEN("catamaran.listen", "address", "address or all"),
     MEMBERS("catamaran.members", "", "IP:PORT,IP:PORT,..., http://HOST:PORT/PATH or dns:NAME"),
     MEMBERS_COUNT("catamaran.members.count", "", "a whole number from 1 to 999"),
     PLANNED("catamaran.planned", "", "IP:PORT,IP:PORT,... of catamaran.members"),

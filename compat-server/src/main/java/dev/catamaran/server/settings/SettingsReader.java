@@ -111,6 +111,7 @@ public final class SettingsReader {
                         home,
                         address.host(),
                         address.port(),
+                        choice(SettingKey.LISTEN, "address", "all").equals("all"),
                         members,
                         plan,
                         listSource,

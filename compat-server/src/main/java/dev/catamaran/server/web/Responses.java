@@ -91,6 +91,10 @@ public final class Responses {
     @ExceptionHandler
     ResponseEntity<String> undecodable(
             InvalidParameterException failure, HttpServletRequest request) {
+        if (failure.getErrorCode() == 413) {
+            return Api.of(request)
+                    .failed(413, "caused: the form has more than 4 MB; shorten 'metadata';");
+        }
         Matcher name = UNDECODED.matcher(String.valueOf(failure.getMessage()));
         return name.find()
                 ? refused(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -49,6 +50,8 @@ class OperatorInputTest {
                         Map.of(
                                 "catamaran.health-checks",
                                 "off",
+                                "catamaran.listen",
+                                "all",
                                 "catamaran.upgrade.policy",
                                 "operator"));
         await().atMost(Duration.ofSeconds(90))
@@ -290,5 +293,18 @@ class OperatorInputTest {
 
         assertThat(member.get("/catamaran/v1/status").at("/clients/byVersion"))
                 .hasToString("{\"Nacos-Java-Client:v1.4.7\":1}");
+    }
+
+    @Test
+    void answersProbesOnAnotherInterfaceWhenToldToListenOnAll() throws Exception {
+        URI probe =
+                URI.create(
+                        "http://"
+                                + member.address().replace("127.0.0.1", "127.0.0.2")
+                                + "/nacos/actuator/health");
+
+        try (InputStream answer = probe.toURL().openStream()) {
+            assertThat(answer).hasContent("{\"status\":\"UP\"}");
+        }
     }
 }

@@ -29,6 +29,7 @@ public final class ConsoleController {
 
     private static final int OK = 200;
     private static final int FAILED = 500;
+    private static final int UNAVAILABLE = 503;
 
     /** Letter by letter what 2.4 says. */
     private static final String NOT_READY = "naming not in readiness";
@@ -57,6 +58,13 @@ public final class ConsoleController {
     @GetMapping("/nacos/v1/console/health/readiness")
     ResponseEntity<String> ready() {
         return readiness.ready() ? Responses.text(OK, "OK") : Responses.text(FAILED, NOT_READY);
+    }
+
+    @GetMapping({"/nacos/actuator/health", "/actuator/health"})
+    ResponseEntity<String> health() {
+        return readiness.ready()
+                ? Responses.json(OK, "{\"status\":\"UP\"}")
+                : Responses.json(UNAVAILABLE, "{\"status\":\"DOWN\"}");
     }
 
     @GetMapping("/nacos/v2/console/health/liveness")

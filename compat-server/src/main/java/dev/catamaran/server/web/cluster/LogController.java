@@ -48,7 +48,10 @@ final class LogController {
         String written = NAMES.get(name);
         if (written == null) {
             throw BadRequest.illegal(
-                    "no log '" + name + "' is written here, but " + NAMES.keySet());
+                    "Param 'logName': no log '"
+                            + name
+                            + "' is written here, but "
+                            + NAMES.keySet());
         }
         String text = params.required("logLevel");
         LogLevel level =
@@ -58,7 +61,7 @@ final class LogController {
                         .orElseThrow(
                                 () ->
                                         BadRequest.illegal(
-                                                "level '"
+                                                "Param 'logLevel': level '"
                                                         + text
                                                         + "' is none of "
                                                         + Arrays.toString(LogLevel.values())));
