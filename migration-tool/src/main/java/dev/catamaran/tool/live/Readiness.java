@@ -113,6 +113,10 @@ final class Readiness {
                             .formatted(server.address(), self.call(), self.status());
             return required ? Optional.of(new Doubt(text, false)) : Optional.empty();
         }
+        String raftAddress =
+                self.anyJson().path("data").path("ip").asString("")
+                        + ":"
+                        + info.path("raftPort").asString("");
         List<String> leaderless = new ArrayList<>();
         for (String name : groups) {
             JsonNode group = info.path("raftMetaData").path("metaDataMap").path(name);
@@ -121,13 +125,23 @@ final class Readiness {
                 return notReady(
                         "has stopped applying the raft log of " + name + " (" + error + ")");
             }
-            if ((required || group.isObject()) && group.path("leader").asString("").isEmpty()) {
+            if ((required || group.isObject()) && !hasLeader(group, raftAddress)) {
                 leaderless.add(name);
             }
         }
         return leaderless.isEmpty()
                 ? Optional.empty()
                 : notReady("has elected no raft leader for " + String.join(", ", leaderless));
+    }
+
+    /**
+     * A standalone server can elect itself before it is able to note the leader. It does note the
+     * group's members, and a group of this server alone has no other leader.
+     */
+    private static boolean hasLeader(JsonNode group, String raftAddress) {
+        JsonNode members = group.path("raftGroupMember");
+        return !group.path("leader").asString("").isEmpty()
+                || (members.size() == 1 && members.path(0).asString("").equals(raftAddress));
     }
 
     private Optional<Doubt> notReady(String what) {

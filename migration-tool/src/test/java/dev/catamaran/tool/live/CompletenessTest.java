@@ -72,6 +72,24 @@ class CompletenessTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1:7848, 0", "127.0.0.2:7848, 1"})
+    void takesAGroupOfThisServerAloneForElected(String member, int doubts) throws IOException {
+        try (FakeNacos fake = holding(Kind.V2, ORDERS)) {
+            fake.answering(
+                    "/self",
+                    200,
+                    """
+                    {"data":{"ip":"127.0.0.1","extendInfo":{"raftPort":"7848","raftMetaData":{
+                    "metaDataMap":{"naming_persistent_service_v2":%1$s,
+                    "naming_service_metadata":%1$s,"naming_instance_metadata":%1$s}}}}}
+                    """
+                            .formatted("{\"raftGroupMember\":[\"" + member + "\"]}"));
+
+            assertThat(read(fake).doubts()).hasSize(doubts);
+        }
+    }
+
     @Test
     void doubtsAListOfNamespacesThatTheUserMayNotRead() throws IOException {
         try (FakeNacos fake = holding(Kind.V2, ORDERS).wanting("reader")) {

@@ -54,7 +54,7 @@ class CarriedMeaningIT {
     @TempDir Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"supplied 1.x", "supplied 2.x", "2.5.0", "3.1.0"})
+    @ValueSource(strings = {"supplied 1.x", "supplied 2.x", "3.1.0", "2.5.0"})
     void kindHealthLimitsAndNamespacesHold(String release) throws Exception {
         try (ServerCluster one = ClusterPlan.of(kind(release), 1).standalone().prepare()) {
             one.start();
