@@ -63,6 +63,9 @@ final class HopRules {
                 }
             }
             preconditions(situation).ifPresent(found::add);
+            PathPlanner.advised(situation)
+                    .filter(way -> way.kind() == Kind.STAGED)
+                    .ifPresent(way -> found.add(staged(situation)));
         }
         if (to.newest().compareTo(WITHOUT_DOUBLE_WRITE) >= 0) {
             live.stream()
@@ -92,6 +95,19 @@ final class HopRules {
                                         checks.stream().map(check -> "check: " + check),
                                         PathPlanner.schemaCommands(s).stream())
                                 .toList()));
+    }
+
+    private static Finding staged(Situation s) {
+        return new Finding(
+                "staged-way-open",
+                Severity.NOTE,
+                0,
+                "",
+                "planned",
+                "the way from " + s.from() + " to " + s.to() + " through Catamaran is open",
+                "the findings about planned hops concern only ways with Nacos servers alone",
+                List.of(),
+                List.of("catamaran upgrade init --member NODE:8848 --out upgrade.yaml"));
     }
 
     private static Finding notUpgraded(LiveNode node, VersionRange to) {

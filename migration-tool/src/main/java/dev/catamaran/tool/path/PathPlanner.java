@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plans both ways from one version to another, and says which are closed. Pure: the same situation
+ * Plans the ways from one version to another, and says which are closed. Pure: the same situation
  * gives the same plan.
  */
 public final class PathPlanner {
@@ -19,7 +19,7 @@ public final class PathPlanner {
 
     /**
      * The rolling way and the parallel way, each open or closed with its reasons; and the direct
-     * one where it would lose records.
+     * one where it would lose records; out of 1.x, also the staged way.
      */
     public static List<Way> plan(Situation situation) {
         List<Way> ways = new ArrayList<>(List.of(rolling(situation), parallel(situation)));
@@ -28,16 +28,21 @@ public final class PathPlanner {
         if (!jumps.isEmpty()) {
             ways.add(new Way(Kind.DIRECT, List.of(), jumps, List.of()));
         }
+        if (leavesOld(situation)) {
+            ways.add(StagedWay.of(situation));
+        }
         return ways;
     }
 
-    /** The way to take: the first open one that risks no records; empty when all are closed. */
+    /** The way to take: the open one that risks least and asks least; empty when all are closed. */
     public static Optional<Way> advised(Situation situation) {
-        List<Way> ways = plan(situation);
-        boolean leaves = leavesOld(situation);
-        return ways.stream()
+        List<Kind> order =
+                leavesOld(situation)
+                        ? List.of(Kind.STAGED, Kind.PARALLEL, Kind.ROLLING)
+                        : List.of(Kind.ROLLING, Kind.PARALLEL);
+        return plan(situation).stream()
                 .filter(Way::isOpen)
-                .min(Comparator.comparing(way -> leaves == (way.kind() == Kind.ROLLING)));
+                .min(Comparator.comparing(way -> order.indexOf(way.kind())));
     }
 
     static boolean leavesOld(Situation s) {

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.path;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,7 +11,7 @@ public final class PathText {
 
     private PathText() {}
 
-    /** The plan as lines; the advised way in full, of the other why it is closed or not advised. */
+    /** The plan as lines, the advised way first. */
     public static String of(Situation s) {
         StringBuilder text = new StringBuilder();
         line(
@@ -40,7 +42,9 @@ public final class PathText {
                             + ": the stops of all these count, and the steps end at the newest");
         }
         Optional<Way> advised = PathPlanner.advised(s);
-        for (Way way : PathPlanner.plan(s)) {
+        List<Way> ways = new ArrayList<>(PathPlanner.plan(s));
+        ways.sort(Comparator.comparing(way -> !advised.equals(Optional.of(way))));
+        for (Way way : ways) {
             line(text, "");
             boolean best = advised.map(way::equals).orElse(false);
             line(
@@ -67,6 +71,7 @@ public final class PathText {
         return switch (kind) {
             case ROLLING -> "Rolling: replace the servers one by one, on their homes";
             case PARALLEL -> "Parallel: fill a new cluster, move the clients";
+            case STAGED -> "Staged: replace the servers by Catamaran members, then by Nacos 2.x";
             case DIRECT -> "Direct: replace the servers by the wanted version at once";
         };
     }

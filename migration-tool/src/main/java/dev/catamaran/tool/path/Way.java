@@ -19,7 +19,9 @@ public record Way(Kind kind, List<Hop> hops, List<Stop> stops, List<String> risk
         /** A new cluster is filled, clients move, the old one is stopped. */
         PARALLEL,
         /** Each server is replaced by the wanted version at once; what people try first. */
-        DIRECT
+        DIRECT,
+        /** Catamaran members stand in between the servers of 1.x and those of 2.x. */
+        STAGED
     }
 
     /**

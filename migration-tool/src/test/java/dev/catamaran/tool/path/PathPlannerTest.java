@@ -44,7 +44,9 @@ class PathPlannerTest {
 
         assertThat(ids(direct)).containsExactly("jump-over-2.2");
         assertThat(direct.stops().get(0).instead()).contains("migrate --from HOME");
-        assertThat(PathPlanner.plan(situation("1.4.1", "2.0.4"))).hasSize(2);
+        assertThat(PathPlanner.plan(situation("1.4.1", "2.0.4")))
+                .extracting(Way::kind)
+                .doesNotContain(Kind.DIRECT);
         assertThat(PathPlanner.plan(situation("2.0.3", "2.2.2"))).hasSize(2);
     }
 
@@ -160,6 +162,34 @@ class PathPlannerTest {
     }
 
     @Test
+    void offersTheWayThroughCatamaranWhereTheDriverCanTakeIt() {
+        Way staged = way(situation("1.4.6", "3.0.3"), Kind.STAGED);
+
+        assertThat(staged.hops())
+                .extracting(hop -> hop.to().text())
+                .containsExactly("1.4.6", "2.5.1", "3.0.3");
+        assertThat(staged.hops().get(0).noWayBack()).isFalse();
+        assertThat(staged.hops().get(1).noWayBack()).isTrue();
+        assertThat(PathText.of(situation("1.4.6", "2.5.1")))
+                .containsSubsequence(
+                        "Staged: ", "(advised)", "catamaran upgrade init", "Rolling: ");
+        assertThat(ids(way(typed("1.4.x", "2.5"), Kind.STAGED))).containsExactly("staged-source");
+        assertThat(ids(way(situation("1.4.6", "2.2.3"), Kind.STAGED)))
+                .containsExactly("staged-target");
+        assertThat(
+                        ids(
+                                way(
+                                        new Situation(
+                                                v("1.4.6"),
+                                                v("2.5.1"),
+                                                2,
+                                                Storage.EMBEDDED,
+                                                OptionalLong.empty()),
+                                        Kind.STAGED)))
+                .containsExactly("too-few-nodes", "embedded-storage");
+    }
+
+    @Test
     void knowsThatLate14WritesANewerRocksDbThanEvery20Reads() {
         assertThat(ids(way(situation("1.4.6", "2.0.4"), Kind.ROLLING)))
                 .containsExactly("rocksdb-downgrade");
@@ -172,7 +202,8 @@ class PathPlannerTest {
 
     @Test
     void advisesTheWayThatRisksNoRecords() {
-        assertThat(advised("1.4.2", "2.5.1")).isEqualTo(Kind.PARALLEL);
+        assertThat(advised("1.4.2", "2.5.1")).isEqualTo(Kind.STAGED);
+        assertThat(advised("1.1.4", "2.5.1")).isEqualTo(Kind.PARALLEL);
         assertThat(advised("2.2.3", "2.5.1")).isEqualTo(Kind.ROLLING);
         assertThat(advised("1.1.4", "1.4.2")).isEqualTo(Kind.ROLLING);
         assertThat(PathPlanner.advised(situation("2.5.1", "2.5.1"))).isEmpty();
