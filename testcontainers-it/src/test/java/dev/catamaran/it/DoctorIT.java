@@ -85,7 +85,7 @@ class DoctorIT {
                             () ->
                                     Distribution.here()
                                             .output("explain", server.logs().toString())
-                                            .contains("address-changed"));
+                                            .contains("outage  address-changed"));
             assertThat(examined(server)).contains("member-silent").contains("catamaran explain");
         }
     }
