@@ -2,6 +2,7 @@ package dev.catamaran.server.stack.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.Task;
@@ -32,6 +33,8 @@ import dev.catamaran.server.stack.WriteOrigin.Kind;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.time.Clockwork;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -296,6 +299,29 @@ class JRaftStackTest {
                         members.home(wiped)
                                 .resolve("data/protocol/raft/naming_service_metadata/snapshot"))
                 .isDirectoryRecursivelyContaining("glob:**service_metadata.zip");
+    }
+
+    @Test
+    @Tag("full")
+    void aSnapshotIsFetchedFromAnIpv6Address() throws Exception {
+        assumeTrue(
+                NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null,
+                "this machine has no IPv6");
+        members.close();
+        members =
+                new ThreeMembers(
+                        root,
+                        watch,
+                        RaftAccess.MEMBERS,
+                        ThreeMembers.freeAddresses().stream()
+                                .map(address -> address.replace("127.0.0.1", "[::1]"))
+                                .toList());
+        for (String address : members.addresses()) {
+            members.start(address);
+        }
+        members.awaitReady();
+
+        aSnapshotBringsAnEmptyMemberUpToDate();
     }
 
     @Test

@@ -49,10 +49,14 @@ final class ThreeMembers implements AutoCloseable {
     }
 
     ThreeMembers(Path root, TransitionWatch watch, RaftAccess access) throws IOException {
+        this(root, watch, access, freeAddresses());
+    }
+
+    ThreeMembers(Path root, TransitionWatch watch, RaftAccess access, List<String> addresses) {
         this.root = root;
         this.watch = watch;
         this.access = access;
-        this.addresses = freeAddresses();
+        this.addresses = addresses;
     }
 
     static ThreeMembers started(Path root, TransitionWatch watch) throws IOException {
