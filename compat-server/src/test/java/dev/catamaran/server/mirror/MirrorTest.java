@@ -227,6 +227,29 @@ class MirrorTest extends MirrorFixture {
     }
 
     @Test
+    void aRecordThatTheTargetRefusesIsNamedAndHoldsNothingBack() {
+        legacy.put(put("a", 1, "1"));
+        legacy.put(put("b", 1, "1"));
+        jraft.gate(
+                (command, origin) ->
+                        command instanceof RegistryCommand.PutInstance
+                                        && command.service().name().equals("a")
+                                ? new WriteResult.Rejected("too long")
+                                : new WriteResult.Done());
+        mirror.assign(Optional.of(TO_JRAFT));
+
+        await().until(() -> !mirror.status().findings().isEmpty());
+        assertThat(mirror.status().findings())
+                .filteredOn(Loss::blocking)
+                .singleElement()
+                .asString()
+                .contains("record-refused", "@@a:", "too long");
+        assertThat(jraft.table().instanceCount()).isOne();
+        assertThat(mirror.drain(1, StackPosition.NONE, Duration.ofMillis(200)).join().equal())
+                .isFalse();
+    }
+
+    @Test
     void goesOnAfterAStackHasThrownAgainAndAgain() {
         AtomicInteger reads = new AtomicInteger();
         InvocationHandler throwsAtFirst =

@@ -1,8 +1,8 @@
 package dev.catamaran.registry.convert;
 
 import dev.catamaran.registry.decode.PlainText;
-import dev.catamaran.registry.json.FieldJson;
 import dev.catamaran.registry.records.ClusterRecord;
+import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceRecord;
@@ -39,12 +39,7 @@ public final class RecordLimits {
             fields = "'metadata' or 'healthChecker'";
             refusal =
                     stored(put.record().metadata(), alsoIn1x)
-                            .or(
-                                    () ->
-                                            text(
-                                                    "healthChecker",
-                                                    FieldJson.checker(put.record().checker())
-                                                            .toString()));
+                            .or(() -> checker(put.record().checker()));
         }
         if (refusal.isEmpty() && !fitsIn2x(command)) {
             return Optional.of(
@@ -119,6 +114,15 @@ public final class RecordLimits {
     private static Optional<String> selector(Selector selector) {
         return selector instanceof Selector.Label label
                 ? text("selector", label.expression())
+                : Optional.empty();
+    }
+
+    private static Optional<String> checker(HealthChecker checker) {
+        if (checker instanceof HealthChecker.Http http) {
+            return text("healthChecker", http.path() + " " + http.headers());
+        }
+        return checker instanceof HealthChecker.Mysql mysql
+                ? text("healthChecker", String.join(" ", mysql.user(), mysql.pwd(), mysql.cmd()))
                 : Optional.empty();
     }
 }
