@@ -68,7 +68,8 @@ record Preflight(
                             + " have registered at the target)");
         }
         RecordSet records = new RecordSet(table, holdable.records().overrides());
-        List<String> warnings = new ArrayList<>(rules.kindWarnings(table));
+        List<String> warnings =
+                new ArrayList<>(rules.kindWarnings(table, source.records().table()));
         target.reading()
                 .missing()
                 .forEach(record -> warnings.add("unreadable at the target: " + record));

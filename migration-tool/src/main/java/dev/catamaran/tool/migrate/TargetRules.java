@@ -211,11 +211,17 @@ final class TargetRules {
                 .toList();
     }
 
-    /** Services in which the target will refuse the ephemeral instances that may be coming. */
-    List<String> kindWarnings(RegistryTable source) {
+    /**
+     * Services in which the target will refuse the ephemeral instances that may be coming.
+     *
+     * @param carried the source without what is left behind
+     */
+    List<String> kindWarnings(RegistryTable carried, RegistryTable source) {
         List<String> warnings = new ArrayList<>();
         for (ServiceEntry entry : source.entries().values()) {
-            if (!kind.keepsOverrides() || hasPersistent(entry)) {
+            if (!kind.keepsOverrides()
+                    || hasPersistent(entry)
+                    || carried.entry(entry.key()).isEmpty()) {
                 continue;
             }
             Optional<ServiceEntry> there = found.entry(entry.key());
