@@ -71,8 +71,9 @@ public final class RollbackCheck implements WayBackCheck.Home {
         RecordFiles.read(
                 home,
                 (file, text) ->
-                        LegacyDatum.decode(text)
-                                .value()
+                        Optional.of(text)
+                                .filter(all -> all.contains("\"catamaran\""))
+                                .flatMap(all -> LegacyDatum.decode(all).value())
                                 .filter(datum -> !datum.catamaran().isEmpty())
                                 .ifPresent(
                                         datum ->
