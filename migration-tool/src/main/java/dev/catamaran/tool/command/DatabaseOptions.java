@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.path.VersionRange;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.NacosTables;
 import java.io.IOException;
@@ -74,12 +75,13 @@ final class DatabaseOptions {
         return url.strip();
     }
 
-    /** Reads {@code --to}. */
+    /** Reads {@code --to}. Of a line such as 2.5, the first release needs the most tables. */
     static final class KnownVersion implements ITypeConverter<MemberVersion> {
 
         @Override
         public MemberVersion convert(String text) {
-            return MemberVersion.parse(text)
+            return VersionRange.parse(text)
+                    .map(VersionRange::oldest)
                     .filter(NacosTables::knows)
                     .orElseThrow(
                             () ->

@@ -1,11 +1,13 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.derby.DerbyImport;
 import dev.catamaran.tool.derby.DerbySource;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.disk.Watch;
 import dev.catamaran.tool.schema.Change;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaMigration;
@@ -124,6 +126,9 @@ record DerbyOrder(List<Path> homes, String url, ZoneId zone, boolean allowStale,
         lines.add("The database of %s %s %s:".formatted(homes.get(0), outcome, database.place()));
         job.rows().forEach((table, rows) -> lines.add("%10d %s".formatted(rows, table)));
         List<Finding> warnings = new ArrayList<>(job.warnings());
+        if (!job.isAlreadyImported()) {
+            leftOver(homes.get(0)).ifPresent(warnings::add);
+        }
         if (!dryRun) {
             warnings.addAll(SchemaReport.of(database).warnings());
             lines.add(
@@ -131,5 +136,24 @@ record DerbyOrder(List<Path> homes, String url, ZoneId zone, boolean allowStale,
                             + " db.url.0, db.user.0 and db.password.0 on every server.");
         }
         return replies.done(lines, warnings, Map.of("rows", job.rows(), "digest", job.digest()));
+    }
+
+    /** A home that has moved to a database server keeps its old Derby folder. */
+    private static Optional<Finding> leftOver(Path home) {
+        try {
+            if (DatabaseSettings.read(home, System.getenv()).embedded()) {
+                return Optional.empty();
+            }
+        } catch (IOException | NacosProperties.UnresolvedException unknown) {
+            // a copy of the data folder alone has no settings
+            return Optional.empty();
+        }
+        return Optional.of(
+                Finding.warns(
+                        "home-names-a-database",
+                        "the home's settings name a database server, not Derby",
+                        home.toString(),
+                        "If the server has run with them, its current configs are there, and those"
+                                + " in Derby are older."));
     }
 }

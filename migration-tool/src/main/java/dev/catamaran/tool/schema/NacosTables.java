@@ -32,8 +32,8 @@ public final class NacosTables {
     enum Use {
         START,
         PUBLISH,
-        NAMESPACES,
-        LOGINS
+        /** Only one feature, such as logins or quotas. */
+        FEATURE
     }
 
     /**
@@ -212,7 +212,7 @@ public final class NacosTables {
                             "gmt_modified"),
                     table(
                             "config_tags_relation",
-                            Use.PUBLISH,
+                            Use.FEATURE,
                             FIRST,
                             UNKNOWN,
                             keyed(
@@ -226,7 +226,7 @@ public final class NacosTables {
                     capacity("tenant_capacity", "tenant_id"),
                     table(
                             "tenant_info",
-                            Use.NAMESPACES,
+                            Use.FEATURE,
                             FIRST,
                             UNKNOWN,
                             List.of(
@@ -242,7 +242,7 @@ public final class NacosTables {
                             "tenant_id"),
                     table(
                             "users",
-                            Use.LOGINS,
+                            Use.FEATURE,
                             FIRST,
                             UNKNOWN,
                             List.of(
@@ -252,7 +252,7 @@ public final class NacosTables {
                             "username"),
                     table(
                             "roles",
-                            Use.LOGINS,
+                            Use.FEATURE,
                             FIRST,
                             UNKNOWN,
                             List.of(
@@ -261,7 +261,7 @@ public final class NacosTables {
                             "username role"),
                     table(
                             "permissions",
-                            Use.LOGINS,
+                            Use.FEATURE,
                             LOGINS,
                             UNKNOWN,
                             List.of(
@@ -326,7 +326,7 @@ public final class NacosTables {
             columns.add(column(counter, "int unsigned", REQUIRED + " DEFAULT 0"));
         }
         columns.addAll(times(""));
-        return table(name, Use.PUBLISH, FIRST, UNKNOWN, List.copyOf(columns), owner);
+        return table(name, Use.FEATURE, FIRST, UNKNOWN, List.copyOf(columns), owner);
     }
 
     /** The columns of a table that holds contents with their authors. */

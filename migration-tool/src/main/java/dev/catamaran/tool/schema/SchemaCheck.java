@@ -78,7 +78,7 @@ final class SchemaCheck {
         return switch (use) {
             case START -> Effect.NO_START;
             case PUBLISH -> Effect.NO_WRITE;
-            case NAMESPACES, LOGINS -> Effect.FEATURE;
+            case FEATURE -> Effect.FEATURE;
         };
     }
 

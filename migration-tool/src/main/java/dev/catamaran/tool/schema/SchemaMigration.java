@@ -1,6 +1,7 @@
 package dev.catamaran.tool.schema;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.jdbc.ConnectionSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -154,7 +155,7 @@ public final class SchemaMigration implements AutoCloseable {
         }
         Flyway flyway =
                 Flyway.configure()
-                        .dataSource(new NacosDataSource(database))
+                        .dataSource(new ConnectionSource(database::connect))
                         .table(HISTORY_TABLE)
                         .locations(new String[0])
                         .javaMigrations(migrations)

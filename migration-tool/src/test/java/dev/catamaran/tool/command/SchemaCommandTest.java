@@ -161,6 +161,7 @@ class SchemaCommandTest {
                 }
             }
             assertThat(process.waitFor()).as(String.join("\n", lines)).isZero();
+            assertThat(lines).noneMatch(line -> line.contains(" WARN "));
             return Optional.empty();
         } finally {
             process.destroyForcibly().waitFor();

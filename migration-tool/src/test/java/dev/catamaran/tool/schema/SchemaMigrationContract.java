@@ -250,7 +250,10 @@ abstract class SchemaMigrationContract {
         assertThat(apply(database.nacos(), SILENT).changes()).hasSize(2);
 
         assertThat(database.structure()).isEqualTo(applied);
-        database.execute(OLD_AND_NEW_WRITES);
+        database.execute(OLD_AND_NEW_WRITES + "DROP TABLE group_capacity");
+        // Nacos only logs a failure to count its usage
+        assertThat(VersionSupport.of(database.nacos().schema(), false))
+                .allMatch(it -> it.writes() && it.limits().size() == 1);
     }
 
     @Tag("full")

@@ -1,5 +1,6 @@
-package dev.catamaran.tool.schema;
+package dev.catamaran.tool.jdbc;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,14 +9,20 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Gives Flyway the same connections as everything else, with their TLS settings. */
-record NacosDataSource(NacosDatabase database) implements DataSource {
+/** Lets a library such as Flyway connect in the same way as its caller, TLS settings included. */
+public record ConnectionSource(Opener opener) implements DataSource {
+
+    /** Opens a new connection. */
+    @FunctionalInterface
+    public interface Opener {
+        Connection open() throws SQLException, IOException;
+    }
 
     @Override
     public Connection getConnection() throws SQLException {
         try {
-            return database.connect();
-        } catch (SchemaException e) {
+            return opener.open();
+        } catch (IOException e) {
             throw new SQLException(e.getMessage(), e);
         }
     }
