@@ -109,7 +109,9 @@ public final class AccessRules {
                 "GET",
                 "",
                 "/actuator/prometheus /nacos/actuator/prometheus /catamaran /catamaran/"
-                        + " /catamaran/dashboard.css /catamaran/dashboard.js");
+                        + " /catamaran/dashboard.css /catamaran/dashboard.js /catamaran/page.js"
+                        + " /catamaran/verdict.js /catamaran/views.js /catamaran/charts.js"
+                        + " /catamaran/texts.json");
         add(Rule.OPEN, "GET", "/catamaran/v1", "/healthz /healthz/**");
         add(
                 Rule.INSPECT,

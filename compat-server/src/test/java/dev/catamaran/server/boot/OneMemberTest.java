@@ -309,7 +309,18 @@ class OneMemberTest {
 
         assertThat(send("GET", "/catamaran/dashboard.css", "")).startsWith("200 ");
         String script = send("GET", "/catamaran/dashboard.js", "");
-        assertThat(script).startsWith("200 ").doesNotContain("innerHTML");
+        for (String file :
+                List.of(
+                        "dashboard.js",
+                        "page.js",
+                        "verdict.js",
+                        "views.js",
+                        "charts.js",
+                        "texts.json")) {
+            assertThat(send("GET", "/catamaran/" + file, ""))
+                    .startsWith("200 ")
+                    .doesNotContain("innerHTML");
+        }
         for (String asked : List.of("status", "explain", "preflight", "history")) {
             assertThat(script).contains("'" + asked + "'");
             assertThat(send("GET", "/catamaran/v1/" + asked, "")).as(asked).startsWith("200 ");

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Documents and alerts speak of the metrics that there are. */
 class MetricsPageTest {
@@ -38,6 +40,25 @@ class MetricsPageTest {
         String text = Files.readString(Path.of("..", "docs", "reference", page));
 
         assertThat(found("(?m)^\\| `(catamaran_\\w+)`", text)).isEqualTo(NAMES);
+    }
+
+    @Test
+    void everyGrafanaPanelAsksForMetricsThatExist() {
+        JsonNode panels =
+                JsonMapper.shared().readTree(ALERTS.resolveSibling("grafana.json")).path("panels");
+
+        assertThat(panels)
+                .isNotEmpty()
+                .allSatisfy(
+                        panel ->
+                                assertThat(
+                                                found(
+                                                        "(catamaran_\\w+)",
+                                                        panel.path("targets").toString()))
+                                        .as(panel.path("title").asString())
+                                        .isNotEmpty()
+                                        .map(name -> name.replaceFirst("_(bucket|sum|count)$", ""))
+                                        .isSubsetOf(NAMES));
     }
 
     @Test

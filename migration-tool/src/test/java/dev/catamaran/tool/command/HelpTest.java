@@ -179,7 +179,7 @@ class HelpTest {
 
         assertThat(run.code()).isZero();
         assertThat(run.out())
-                .containsPattern("commands=\"rehearse [a-z ]* serve\"")
+                .containsPattern("commands=\"[a-z -]*rehearse [a-z -]* serve\"")
                 .contains("--dry-run")
                 .contains("\"rename\" \"survivors\" \"shrink\" \"grow\" \"clone\"")
                 .contains("complete -F");

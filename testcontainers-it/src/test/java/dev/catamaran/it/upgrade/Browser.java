@@ -124,6 +124,16 @@ final class Browser implements AutoCloseable {
                 () -> call("POST", "/execute/sync", Map.of("script", script, "args", List.of())));
     }
 
+    /** Sets the size of the page; a window cannot be as narrow as a phone. */
+    void resize(int width, int height) throws IOException {
+        Map<String, ?> screen =
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false);
+        call(
+                "POST",
+                "/goog/cdp/execute",
+                Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", screen));
+    }
+
     void screenshot(Path png) throws IOException {
         Files.write(
                 png, Base64.getDecoder().decode(call("GET", "/screenshot", Map.of()).asString()));

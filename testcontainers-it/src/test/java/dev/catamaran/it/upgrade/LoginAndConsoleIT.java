@@ -176,6 +176,28 @@ class LoginAndConsoleIT {
     }
 
     @Test
+    void theDashboardTakesOnlyAnAdminsLogin() throws IOException {
+        if (!Browser.isInstalled()) {
+            NacosWithMember.notRun("chromium and chromedriver are not both on the PATH");
+        }
+        NacosWithMember servers = servers();
+        try (Browser browser = new Browser(servers.evidence())) {
+            browser.startSession();
+            browser.open("http://" + servers.member().address() + "/catamaran/");
+            logIn(browser, Logins.READER);
+            browser.awaitElement("//*[@id='login-problem'][contains(., 'admin')]");
+            logIn(browser, Logins.ADMIN);
+            browser.awaitElement("//*[@id='members']//td[contains(., 'this member')]");
+        }
+    }
+
+    private static void logIn(Browser browser, String user) {
+        browser.type("//*[@id='user']", user);
+        browser.type("//*[@id='password']", Logins.PASSWORD);
+        browser.click("//*[@id='login']/button");
+    }
+
+    @Test
     void theConsoleWorksThroughAMember() throws IOException {
         if (!Browser.isInstalled()) {
             NacosWithMember.notRun(

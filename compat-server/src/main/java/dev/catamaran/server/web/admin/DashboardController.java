@@ -26,11 +26,19 @@ public final class DashboardController {
             "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+    private static final MediaType SCRIPT =
+            MediaType.parseMediaType("text/javascript;charset=UTF-8");
+
     private static final Map<String, MediaType> FILES =
             Map.of(
                     "index.html", MediaType.parseMediaType("text/html;charset=UTF-8"),
                     "dashboard.css", MediaType.parseMediaType("text/css;charset=UTF-8"),
-                    "dashboard.js", MediaType.parseMediaType("text/javascript;charset=UTF-8"));
+                    "texts.json", MediaType.APPLICATION_JSON,
+                    "dashboard.js", SCRIPT,
+                    "page.js", SCRIPT,
+                    "verdict.js", SCRIPT,
+                    "views.js", SCRIPT,
+                    "charts.js", SCRIPT);
 
     DashboardController() {}
 
@@ -46,7 +54,7 @@ public final class DashboardController {
     }
 
     /** One of the page's files; 404 for any other name. */
-    @GetMapping("/{name:dashboard\\.(?:css|js)}")
+    @GetMapping("/{name:[a-z]+\\.(?:css|js|json)}")
     ResponseEntity<byte[]> file(@PathVariable("name") String name) {
         MediaType type = FILES.get(name);
         if (type == null) {
