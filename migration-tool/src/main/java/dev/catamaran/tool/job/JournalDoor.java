@@ -1,5 +1,6 @@
 package dev.catamaran.tool.job;
 
+import dev.catamaran.tool.jdbc.ConnectionSource;
 import dev.catamaran.tool.jdbc.MysqlUrl;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
@@ -110,7 +111,7 @@ final class JournalDoor {
     private static Connection enter(JournalPlace place) throws JournalException {
         try {
             Flyway.configure()
-                    .dataSource(new JournalDataSource(place))
+                    .dataSource(new ConnectionSource(place::connect))
                     .locations("classpath:dev/catamaran/tool/job/schema")
                     .table("catamaran_schema_history")
                     .placeholders(
