@@ -48,6 +48,8 @@ class StoppedHomeExportIT {
     /** Versions to run, separated by commas; all by default. */
     private static final String ONLY = "catamaran.it.only";
 
+    private static final String ZONE = "public##DEFAULT_GROUP@@orders/cluster/C2/metadata/zone";
+
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     @TempDir Path temporary;
@@ -86,7 +88,6 @@ class StoppedHomeExportIT {
         for (Path home : homes) {
             RegistryDump answered =
                     JsonMapper.shared().readValue(answersOf(home), RegistryDump.class);
-            assertThat(answered.services()).isEqualTo(SmallRegistry.SERVICES);
             assertThat(answered.instances()).isEqualTo(SmallRegistry.INSTANCES);
             Path export = temporary.resolve(home.getFileName() + ".jsonl");
             Path output = temporary.resolve("output");
@@ -97,8 +98,16 @@ class StoppedHomeExportIT {
                 assertThat(output).content().contains("export --from-live");
                 assertThat(export).doesNotExist();
             } else {
+                // not asked of 1.3.2, whose followers go on listing a deleted service
+                assertThat(answered.services()).isEqualTo(SmallRegistry.SERVICES);
                 assertThat(exit).as(Files.readString(output)).isZero();
                 RegistryDump stored = answered.only(path -> !path.contains("/visible/"));
+                if (version.startsWith("1.4.") && !home.equals(homes.get(0))) {
+                    // Defect of Nacos 1.4: it stores a cluster's new metadata on every server, but
+                    // only the server that took the write shows it before a restart.
+                    assertThat(stored.fields().getOrDefault(ZONE, "east")).isEqualTo("east");
+                    stored = stored.with(ZONE, "east");
+                }
                 assertThat(ExportDump.read(export).differencesTo(stored)).as("%s", home).isEmpty();
             }
         }
@@ -129,7 +138,16 @@ class StoppedHomeExportIT {
         SuppliedNacos supplied = supplied().get(version);
         if (supplied == null) {
             NacosServer server = RealServers.nacos(version);
-            record(homes.size() == 1 ? server : server.withExternalDatabase(), version, homes);
+            if (version.startsWith("3.")) {
+                // the harness has no external database for 3.x, whose v1 API is off by default
+                server =
+                        server.setting("nacos.core.api.compatibility.admin.enabled", "true")
+                                .jvmOption("-DembeddedStorage=true")
+                                .jvmOption("-Dderby.system.durability=test");
+            } else if (homes.size() > 1) {
+                server = server.withExternalDatabase();
+            }
+            record(server, version, homes);
         } else {
             try (MariaDb database = MariaDb.start()) {
                 record(supplied.on(database), version, homes);
