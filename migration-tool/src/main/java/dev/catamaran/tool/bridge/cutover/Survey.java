@@ -97,7 +97,8 @@ record Survey(List<Service> services, List<String> unread) {
         } catch (BadReplyException e) {
             throw new BadReplyException(
                     "in %s, %s. Correct it there, or leave it out with --except"
-                            .formatted(cluster, e.getMessage()));
+                            .formatted(cluster, e.getMessage()),
+                    e);
         } catch (IOException e) {
             throw new IOException(cluster.explain(e), e);
         }

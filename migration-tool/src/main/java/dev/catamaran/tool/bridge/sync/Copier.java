@@ -183,7 +183,10 @@ final class Copier {
         } catch (BadReplyException e) {
             done = false;
             failing = true;
-            context.notices().failed(target, service, "is not up to date at " + address, e);
+            // for some seconds after a member dies, the others fail to forward to it
+            if (e.status() < 500 || count >= ATTEMPTS_UNTIL_NOTICE) {
+                context.notices().failed(target, service, "is not up to date at " + address, e);
+            }
         }
         attempts.put(write, new Attempts(count, Context.now() + backoff));
         if (done && count == ATTEMPTS_UNTIL_NOTICE) {

@@ -63,9 +63,15 @@ final class Leases {
                 try {
                     allThere &= writer.renew(copy);
                 } catch (BadReplyException e) {
-                    // on 2.x the next copy may belong to another member
+                    // the next copy may belong to a member that works
                     failed = true;
-                    notices.failed(cluster, service, "has a copy that is not renewed", e);
+                    if (cluster.hold().isAnswering()) {
+                        notices.once(
+                                "%s fails to renew copies, first of %s: %s. Check that all its members run; the bridge tries again every 5 s"
+                                        .formatted(cluster, service, e.getMessage()),
+                                cluster,
+                                "renewals");
+                    }
                 }
             }
             next = failed ? next : nextTurn(start);

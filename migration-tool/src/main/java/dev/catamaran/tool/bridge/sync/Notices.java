@@ -49,20 +49,21 @@ final class Notices {
      * @param what the consequence, such as "is not copied"
      */
     void failed(Cluster cluster, Object subject, String what, IOException failure) {
-        if (failure instanceof BadReplyException && cluster.hold().isAnswering()) {
-            refused(cluster, subject, what, failure);
+        if (failure instanceof BadReplyException reply && cluster.hold().isAnswering()) {
+            refused(cluster, subject, what, reply);
         } else {
             once(cluster.explain(failure) + ". Copies of its instances stay", cluster);
         }
     }
 
     /** Tells of a request that a working cluster refused. */
-    void refused(Cluster cluster, Object subject, String what, IOException failure) {
+    void refused(Cluster cluster, Object subject, String what, BadReplyException failure) {
         once(
                 "%s %s: in %s, %s. %s. The bridge keeps trying, and removes nothing because of this"
                         .formatted(subject, what, cluster, failure.getMessage(), remedy(failure)),
                 subject,
-                cluster);
+                cluster,
+                failure.status());
     }
 
     private static String remedy(IOException failure) {
