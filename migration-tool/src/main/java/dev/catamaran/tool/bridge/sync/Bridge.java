@@ -12,21 +12,24 @@ import dev.catamaran.tool.bridge.plan.RemovalHold;
 import dev.catamaran.tool.live.RefusedException;
 import dev.failsafe.RateLimiter;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running bridge: its threads, and the schedule of its services. Stopping it removes nothing. */
 public final class Bridge implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
 
     private static final int WORKERS = 8;
     private static final int RENEWERS_PER_CLUSTER = 16;
@@ -57,6 +60,7 @@ public final class Bridge implements AutoCloseable {
     private final ExecutorService oldRenewers = Executors.newFixedThreadPool(RENEWERS_PER_CLUSTER);
     private final ExecutorService newRenewers = Executors.newFixedThreadPool(RENEWERS_PER_CLUSTER);
     private final CountDownLatch finished = new CountDownLatch(1);
+    private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean active;
     private volatile boolean closed;
 
@@ -221,9 +225,9 @@ public final class Bridge implements AutoCloseable {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                StringWriter trace = new StringWriter();
-                e.printStackTrace(new PrintWriter(trace));
-                context.notices().once("internal error, please report it: " + trace, e.getClass());
+                if (!closed && logged.add(e.getClass())) {
+                    LOG.error("internal error, please report it", e);
+                }
             }
         };
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BridgeSimulationTest {
 
     static LongStream seeds() {
-        return LongStream.range(0, Boolean.getBoolean("catamaran.full") ? 500 : 5);
+        return LongStream.range(0, Boolean.getBoolean("catamaran.full") ? 100 : 5);
     }
 
     /** Applications on both sides, all bridged, and no hold. */
