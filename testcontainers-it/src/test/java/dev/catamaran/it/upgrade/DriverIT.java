@@ -99,12 +99,12 @@ class DriverIT {
                                 nacos, NacosWithMember.suppliedNacos2(), database, evidence)) {
             upgrade.startsClients2 = false;
             upgrade.begin();
-            upgrade.operator.set("settle", "10s");
+            upgrade.operator.set("settle", "5s");
             upgrade.operator.run(0, "--until", "catamaran-1");
             upgrade.operator.run(0, "rollback");
             upgrade.assertEndsOn(Role.NACOS_1);
 
-            assertThat(upgrade.operator.run(5).text()).contains("Paused in JRAFT");
+            upgrade.operator.run(0, "--until", "jraft");
             upgrade.operator.run(0, "rollback");
 
             upgrade.assertEndsOn(Role.NACOS_1);

@@ -121,7 +121,7 @@ public final class UpgradeFileReader {
         if (member.isEmpty()) {
             throw written.wrong(
                     "'%s' is not an address. Write HOST:PORT as in cluster.conf."
-                            .formatted(YamlValue.visible(text)));
+                            .formatted(SavedText.visible(text)));
         }
         String address = member.get().toString();
         if (others.stream().anyMatch(other -> other.address().equals(address))) {
@@ -182,7 +182,7 @@ public final class UpgradeFileReader {
         if (!written.matches()) {
             throw value.wrong(
                     "'%s' is not a duration. Write a whole number with s, m, h or d, such as 30s."
-                            .formatted(YamlValue.visible(value.text())));
+                            .formatted(SavedText.visible(value.text())));
         }
         long amount = Long.parseLong(written.group(1));
         return switch (written.group(2)) {
@@ -211,7 +211,7 @@ public final class UpgradeFileReader {
         if (!written.matches() || Double.parseDouble(written.group(1)) > 100) {
             throw value.wrong(
                     "'%s' is not a percentage. Write 0%% to 100%%."
-                            .formatted(YamlValue.visible(value.text())));
+                            .formatted(SavedText.visible(value.text())));
         }
         return Double.parseDouble(written.group(1));
     }

@@ -1,11 +1,14 @@
 package dev.catamaran.tool.upgrade.file;
 
+import dev.catamaran.registry.settings.SavedText;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
@@ -25,6 +28,7 @@ import org.yaml.snakeyaml.reader.ReaderException;
 record YamlValue(String file, int line, String key, Node node) {
 
     private static final int MAX_ALIASES = 1_000;
+    private static final Pattern HIDDEN = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
 
     static YamlValue parse(String file, String text) throws InvalidFileException {
         LoaderOptions options = new LoaderOptions();
@@ -44,14 +48,14 @@ record YamlValue(String file, int line, String key, Node node) {
                             : " (%s, from line %d)"
                                     .formatted(e.getContext(), e.getContextMark().getLine() + 1);
             throw new InvalidFileException(
-                    ("%s line %d, column %d: %s%s. Indent with spaces, and put quotes around"
-                                    + " arguments that hold braces, commas or colons.")
+                    "%s line %d, column %d: %s%s. %s"
                             .formatted(
                                     file,
                                     at.getLine() + 1,
                                     at.getColumn() + 1,
                                     e.getProblem(),
-                                    within));
+                                    within,
+                                    advice(text, at.getLine())));
         } catch (ReaderException e) {
             int at = Math.max(0, text.indexOf(e.getCodePoint()));
             throw new InvalidFileException(
@@ -114,7 +118,8 @@ record YamlValue(String file, int line, String key, Node node) {
             int at = lineOf(entry.getKeyNode());
             String name = new YamlValue(file, at, key, entry.getKeyNode()).text();
             String path = key.isEmpty() ? name : key + "." + name;
-            YamlValue value = new YamlValue(file, at, visible(path), entry.getValueNode());
+            YamlValue value =
+                    new YamlValue(file, at, SavedText.visible(path), entry.getValueNode());
             YamlValue earlier = entries.put(name, value);
             if (earlier != null) {
                 throw value.wrong("this key is also on line " + earlier.line() + ". Keep one.");
@@ -135,21 +140,17 @@ record YamlValue(String file, int line, String key, Node node) {
         return entries;
     }
 
-    /** Names the characters that an editor does not show. */
-    static String visible(String text) {
-        StringBuilder shown = new StringBuilder();
-        text.codePoints()
-                .forEach(
-                        point -> {
-                            boolean hidden =
-                                    Character.isISOControl(point)
-                                            || Character.getType(point) == Character.FORMAT
-                                            || (Character.isSpaceChar(point) && point != ' ');
-                            shown.append(
-                                    hidden
-                                            ? "<U+%04X>".formatted(point)
-                                            : Character.toString(point));
-                        });
-        return shown.toString();
+    /** A space that was copied from a web page breaks its own line or the next, and looks right. */
+    private static String advice(String text, int lineIndex) {
+        List<String> lines = text.lines().toList();
+        for (int i = Math.max(0, lineIndex - 1); i <= lineIndex && i < lines.size(); i++) {
+            Matcher hidden = HIDDEN.matcher(lines.get(i));
+            if (hidden.find()) {
+                return "Replace the invisible %s in line %d with a plain space."
+                        .formatted(SavedText.visible(hidden.group()), i + 1);
+            }
+        }
+        return "Indent with spaces, and put quotes around arguments that hold braces, commas or"
+                + " colons.";
     }
 }

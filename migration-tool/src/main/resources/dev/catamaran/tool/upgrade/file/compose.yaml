@@ -9,19 +9,19 @@
 # Run the driver where the nodes' addresses resolve. Afterwards, merge nacos2.yaml into compose.yaml.
 commands:
   check-node: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-               --entrypoint, catamaran, "{service}", --version]
+               "{service}", --version]
   backup-database: [docker, compose, exec, -T, mysql, mysqldump, --single-transaction,
                     --result-file=/var/lib/mysql/nacos.sql, nacos]
   schema: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-           --entrypoint, catamaran, "{service}", schema, apply, --home, /home/nacos, --to, "2.5"]
+           "{service}", schema, apply, --home, /home/nacos, --to, "2.5"]
   start-companion: [docker, compose, up, -d, --no-deps, nacos-companion]
   stop-companion: [docker, compose, stop, nacos-companion]
 
   stop-nacos1: [docker, compose, stop, -t, "60", "{service}"]
   backup-home: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-                --entrypoint, catamaran, "{service}", backup, /home/nacos, --to, /backup]
+                "{service}", backup, /home/nacos, --to, /backup]
   prepare-catamaran: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-                      --entrypoint, catamaran, "{service}", upgrade, home, for-catamaran, /home/nacos]
+                      "{service}", upgrade, home, for-catamaran, /home/nacos]
   start-catamaran: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, up, -d, --no-deps, "{service}"]
 
   stop-catamaran: [docker, compose, stop, -t, "60", "{service}"]
@@ -30,9 +30,9 @@ commands:
 
   # for the rollback
   pack-records: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-                 --entrypoint, catamaran, "{service}", upgrade, home, pack, /home/nacos]
+                 "{service}", upgrade, home, pack, /home/nacos]
   unpack-records: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-                   --entrypoint, catamaran, "{service}", upgrade, home, unpack, /home/nacos]
+                   "{service}", upgrade, home, unpack, /home/nacos]
   prepare-nacos1: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
-                   --entrypoint, catamaran, "{service}", upgrade, home, for-nacos1, /home/nacos]
+                   "{service}", upgrade, home, for-nacos1, /home/nacos]
   start-nacos1: [docker, compose, up, -d, --no-deps, "{service}"]

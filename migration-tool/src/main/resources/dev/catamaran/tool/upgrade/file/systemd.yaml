@@ -2,8 +2,8 @@
 # This example has not run on a live systemd. It expects on each node:
 #   Nacos 1.x in /opt/nacos as the unit nacos, Nacos 2.x unpacked in /opt/nacos2 as the unit nacos2,
 #   catamaran on the PATH, and an ssh login as the servers' user that may run sudo systemctl;
-#   the unit catamaran:  catamaran serve --home /opt/nacos --address ADDRESS
-#                            --set catamaran.config.upstream=http://COMPANION
+#   the release's unit catamaran, with CATAMARAN_HOME=/opt/nacos, CATAMARAN_ADDRESS and
+#   CATAMARAN_CONFIG_UPSTREAM=http://COMPANION in /etc/default/catamaran;
 #   and on the companion's node the unit catamaran-companion:
 #                        catamaran companion --nacos /opt/nacos2 --home /opt/nacos --address COMPANION --start
 # Units are enabled and disabled too, so that a reboot starts the right server.

@@ -112,6 +112,13 @@ class UpgradeFileReaderTest {
     }
 
     @Test
+    void anInvisibleSpaceIsNamed() {
+        assertThatThrownBy(
+                        () -> UpgradeFileReader.parse("u", FILE.replace("soak: ", "soak:\u00a0")))
+                .hasMessageContaining("<U+00A0> in line 6");
+    }
+
+    @Test
     void anEmptyOrHugeFileIsRefused() throws Exception {
         Path file = Files.writeString(folder.resolve("u.yaml"), "# nothing\n");
         assertThatThrownBy(() -> UpgradeFileReader.read(file)).hasMessageContaining("is empty");
