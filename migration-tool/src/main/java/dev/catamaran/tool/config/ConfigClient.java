@@ -226,14 +226,25 @@ public final class ConfigClient {
         requireTrue(server.call(betaCall("DELETE", key)));
     }
 
-    /** Whether the server's history, which it keeps for 30 days by default, knows the config. */
-    boolean hasHistory(ConfigKey key) throws IOException {
+    /**
+     * Whether the server's history, which it keeps for 30 days by default, has a delete of the
+     * config.
+     */
+    boolean wasDeleted(ConfigKey key) throws IOException {
         ServerCall call =
                 isV3
                         ? ServerCall.of("GET", "/v3/admin/cs/history/list")
                         : ServerCall.of("GET", "/v1/cs/history").with("search", "accurate");
-        ServerReply reply = server.call(named(call, key).with("pageNo", "1").with("pageSize", "1"));
-        return (isV3 ? reply.data() : reply.json()).path("totalCount").asLong(0) > 0;
+        ServerReply reply =
+                server.call(named(call, key).with("pageNo", "1").with("pageSize", "100"));
+        // from 2.5 on, betas are in the history too
+        return (isV3 ? reply.data() : reply.json())
+                .path("pageItems")
+                .valueStream()
+                .anyMatch(
+                        entry ->
+                                text(entry, "opType").startsWith("D")
+                                        && !text(entry, "publishType").equals("gray"));
     }
 
     /** A search in a namespace, which may hold {@code *} if {@code search} is {@code blur}. */

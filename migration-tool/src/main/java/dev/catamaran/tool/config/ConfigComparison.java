@@ -30,7 +30,7 @@ public record ConfigComparison(
         Include.Available available = include.availableAt(List.of(a, b));
         Set<Part> parts = available.parts();
         try (Snapshot left = Snapshot.create();
-                Snapshot right = Snapshot.create()) {
+                Snapshot right = left.counterpart()) {
             a.read(parts, left, progress);
             b.read(parts, right, progress);
             Findings.Collector<ItemDifference> differences = new Findings.Collector<>(limit);

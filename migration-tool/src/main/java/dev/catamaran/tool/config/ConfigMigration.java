@@ -120,7 +120,7 @@ public final class ConfigMigration implements AutoCloseable {
         }
         Snapshot source = Snapshot.create();
         try {
-            Snapshot present = Snapshot.create();
+            Snapshot present = source.counterpart();
             try {
                 return new ConfigMigration(from, target, settings, progress, source, present);
             } catch (IOException | RuntimeException e) {
@@ -212,7 +212,7 @@ public final class ConfigMigration implements AutoCloseable {
             progress.ended();
             writingNanos += System.nanoTime() - start;
         }
-        try (Snapshot reached = Snapshot.create()) {
+        try (Snapshot reached = source.counterpart()) {
             readBack(reached);
             compare(BY_API, reached);
         }
@@ -260,7 +260,7 @@ public final class ConfigMigration implements AutoCloseable {
         int count = writeUsers(true);
         if (count > 0) {
             writer.written.addAndGet(count);
-            try (Snapshot reached = Snapshot.create()) {
+            try (Snapshot reached = source.counterpart()) {
                 target.read(Set.of(Part.USERS), reached, progress);
                 compare(BY_SQL, reached);
             }
@@ -325,8 +325,8 @@ public final class ConfigMigration implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (present) {
-            source.close();
+        try (source) {
+            present.close();
         }
     }
 }

@@ -35,8 +35,14 @@ final class ConfigPlan {
         /** Whether a run from the same source was the last to write this config. */
         boolean isAsCarried(ConfigKey key) throws IOException;
 
-        /** Adds to {@code deleted} those of these absent configs that the target once had. */
-        void findDeleted(Iterable<String> keys, Map<String, Boolean> deleted) throws IOException;
+        /**
+         * Adds to {@code deleted} at least those of these absent configs that the target once had.
+         *
+         * @param worthACallEach if false, it looks only if one query does it
+         */
+        void findDeleted(
+                Iterable<String> keys, boolean worthACallEach, Map<String, Boolean> deleted)
+                throws IOException;
     }
 
     final Findings.Collector<ItemDifference> changes = new Findings.Collector<>();
@@ -98,7 +104,9 @@ final class ConfigPlan {
         return plan;
     }
 
-    /** One query per key, so it is skipped for a large first run into a target that has none. */
+    /**
+     * A large first run, into a target that has none of the configs, is not worth a call for each.
+     */
     private void findDeletedConfigs() throws IOException {
         Iterable<String> missing =
                 () ->
@@ -107,9 +115,8 @@ final class ConfigPlan {
                                 .iterator();
         boolean overlaps =
                 source.keys(Kind.CONFIG).stream().anyMatch(key -> present.has(Kind.CONFIG, key));
-        if (overlaps || source.keys(Kind.CONFIG).size() <= FEW_CONFIGS) {
-            target.findDeleted(missing, deleted);
-        }
+        target.findDeleted(
+                missing, overlaps || source.keys(Kind.CONFIG).size() <= FEW_CONFIGS, deleted);
     }
 
     private void decide(Item original) throws IOException {

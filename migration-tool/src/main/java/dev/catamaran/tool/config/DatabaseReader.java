@@ -141,6 +141,25 @@ final class DatabaseReader {
                 key -> add(client.readBeta(ConfigKey.ofIndexKey(key)), into));
     }
 
+    /** Adds the key of each config of which the history has a delete. */
+    void findDeleted(Map<String, Boolean> deleted) throws IOException {
+        String sql =
+                "SELECT tenant_id, group_id, data_id FROM his_config_info WHERE op_type = 'D'"
+                        + (client.kind().isAtLeast(2, 5) ? " AND NOT publish_type <=> 'gray'" : "");
+        database.inTransaction(
+                connection -> {
+                    try (Statement statement = connection.createStatement()) {
+                        statement.setFetchSize(FETCH_ROWS);
+                        try (ResultSet row = statement.executeQuery(sql)) {
+                            while (row.next()) {
+                                deleted.put(key(row).indexKey(), true);
+                            }
+                        }
+                    }
+                    return true;
+                });
+    }
+
     private static void add(Optional<? extends Item> item, Snapshot into) throws IOException {
         if (item.isPresent()) {
             into.add(item.get());

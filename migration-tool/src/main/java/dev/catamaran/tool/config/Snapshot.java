@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,13 +48,18 @@ public final class Snapshot implements AutoCloseable {
     private static final int HASH_HIGH = 2;
     private static final int HASH_LOW = 3;
 
+    /** The offset of an item whose line only the base has. */
+    private static final long IN_BASE = -1;
+
     private final FileChannel lines;
     private final MVStore store;
+    private final @Nullable Snapshot base;
     private final Map<Kind, Map<String, long[]>> index = new EnumMap<>(Kind.class);
     private final AtomicLong end = new AtomicLong();
     private final AtomicInteger tables = new AtomicInteger();
 
-    private Snapshot(FileChannel lines, MVStore store) {
+    private Snapshot(FileChannel lines, MVStore store, @Nullable Snapshot base) {
+        this.base = base;
         this.lines = lines;
         this.store = store;
         for (Kind kind : Kind.values()) {
@@ -63,6 +69,17 @@ public final class Snapshot implements AutoCloseable {
 
     /** An empty snapshot in the folder of {@code java.io.tmpdir}. */
     public static Snapshot create() throws IOException {
+        return open(null);
+    }
+
+    /**
+     * An empty snapshot that stores no second copy of the items that this one has. Close it first.
+     */
+    Snapshot counterpart() throws IOException {
+        return open(this);
+    }
+
+    private static Snapshot open(@Nullable Snapshot base) throws IOException {
         try {
             Path indexFile = Files.createTempFile("catamaran-index", null);
             MVStore store =
@@ -78,7 +95,8 @@ public final class Snapshot implements AutoCloseable {
                 indexFile.toFile().deleteOnExit();
             }
             Path linesFile = Files.createTempFile("catamaran-configs", null);
-            return new Snapshot(FileChannel.open(linesFile, READ, WRITE, DELETE_ON_CLOSE), store);
+            return new Snapshot(
+                    FileChannel.open(linesFile, READ, WRITE, DELETE_ON_CLOSE), store, base);
         } catch (IOException | MVStoreException e) {
             throw noRoom(e);
         }
@@ -94,18 +112,21 @@ public final class Snapshot implements AutoCloseable {
 
     /** Adds an item, in place of one of its kind with the same key. */
     void add(Item item) throws IOException {
-        ByteBuffer line = ByteBuffer.wrap(WRITER.writeValueAsBytes(item));
-        long offset = end.getAndAdd(line.capacity());
         String hash = hash(item);
         long[] entry = {
-            offset,
-            line.capacity(),
+            IN_BASE,
+            0,
             HexFormat.fromHexDigitsToLong(hash, 0, 16),
             HexFormat.fromHexDigitsToLong(hash, 16, 32)
         };
         try {
-            while (line.hasRemaining()) {
-                lines.write(line, offset + line.position());
+            if (base == null || !haveSameHash(entry, base.of(item.kind()).get(item.indexKey()))) {
+                ByteBuffer line = ByteBuffer.wrap(WRITER.writeValueAsBytes(item));
+                entry[OFFSET] = end.getAndAdd(line.capacity());
+                entry[LENGTH] = line.capacity();
+                while (line.hasRemaining()) {
+                    lines.write(line, entry[OFFSET] + line.position());
+                }
             }
             of(item.kind()).put(item.indexKey(), entry);
         } catch (IOException | MVStoreException e) {
@@ -149,12 +170,12 @@ public final class Snapshot implements AutoCloseable {
     }
 
     Item get(Kind kind, String key) throws IOException {
-        return READER.readValue(bytes(entry(kind, key)));
+        return READER.readValue(bytes(kind, key));
     }
 
     /** The item as a line of an export file. */
     String line(Kind kind, String key) throws IOException {
-        return new String(bytes(entry(kind, key)), UTF_8);
+        return new String(bytes(kind, key), UTF_8);
     }
 
     /** The length of the item's line in bytes. */
@@ -164,8 +185,10 @@ public final class Snapshot implements AutoCloseable {
 
     /** Whether both hold the item with the same fields; reads neither line. */
     boolean isSameIn(Snapshot other, Kind kind, String key) {
-        long[] here = entry(kind, key);
-        long[] there = other.of(kind).get(key);
+        return haveSameHash(entry(kind, key), other.of(kind).get(key));
+    }
+
+    private static boolean haveSameHash(long[] here, long @Nullable [] there) {
         return there != null
                 && here[HASH_HIGH] == there[HASH_HIGH]
                 && here[HASH_LOW] == there[HASH_LOW];
@@ -204,7 +227,11 @@ public final class Snapshot implements AutoCloseable {
         return requireNonNull(of(kind).get(key), "no such item");
     }
 
-    private byte[] bytes(long[] entry) throws IOException {
+    private byte[] bytes(Kind kind, String key) throws IOException {
+        long[] entry = entry(kind, key);
+        if (entry[OFFSET] == IN_BASE) {
+            return requireNonNull(base).bytes(kind, key);
+        }
         ByteBuffer line = ByteBuffer.allocate((int) entry[LENGTH]);
         while (line.hasRemaining()) {
             if (lines.read(line, entry[OFFSET] + line.position()) < 0) {

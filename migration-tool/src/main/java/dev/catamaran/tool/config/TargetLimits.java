@@ -41,6 +41,7 @@ final class TargetLimits implements ConfigPlan.Target {
     private final ConfigClient client;
     private final ServerKind kind;
     private final int parallel;
+    private final Optional<ConfigDatabase> database;
     private final String author;
     private final @Nullable ColumnLimits columns;
     private @Nullable Boolean holdsFourByteCharacters;
@@ -55,7 +56,7 @@ final class TargetLimits implements ConfigPlan.Target {
         this.client = target.client();
         this.kind = client.kind();
         this.parallel = target.parallel();
-        Optional<ConfigDatabase> database = target.database();
+        this.database = target.database();
         this.columns =
                 database.isEmpty() ? null : ColumnLimits.read(database.get(), kind.isAtLeast(2, 5));
     }
@@ -81,15 +82,23 @@ final class TargetLimits implements ConfigPlan.Target {
     }
 
     @Override
-    public void findDeleted(Iterable<String> keys, Map<String, Boolean> deleted)
+    public void findDeleted(
+            Iterable<String> keys, boolean worthACallEach, Map<String, Boolean> deleted)
             throws IOException {
+        if (database.isPresent()) {
+            new DatabaseReader(database.get(), client, parallel).findDeleted(deleted);
+            return;
+        }
+        if (!worthACallEach) {
+            return;
+        }
         Workers.forEach(
                 keys,
                 parallel,
                 key -> 0,
                 key -> {
                     ConfigKey name = ConfigKey.ofIndexKey(key);
-                    if (whyNotKey(name).isEmpty() && client.hasHistory(name)) {
+                    if (whyNotKey(name).isEmpty() && client.wasDeleted(name)) {
                         deleted.put(key, true);
                     }
                 });

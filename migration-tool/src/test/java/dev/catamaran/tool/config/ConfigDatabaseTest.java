@@ -40,6 +40,8 @@ class ConfigDatabaseTest {
             CREATE TABLE config_info (id SERIAL, tenant_id VARCHAR(128), group_id VARCHAR(128),
               data_id VARCHAR(255), content LONGTEXT, type TEXT, c_desc TEXT, app_name VARCHAR(8),
               c_use TEXT, effect TEXT, c_schema TEXT) CHARSET utf8mb3;
+            CREATE TABLE his_config_info (tenant_id TEXT, group_id TEXT, data_id TEXT,
+              op_type CHAR(10), publish_type TEXT);
             CREATE TABLE config_tags_relation (id BIGINT, tag_name VARCHAR(128));
             CREATE TABLE users (username VARCHAR(50) PRIMARY KEY, password VARCHAR(500),
               enabled BOOLEAN) CHARSET utf8mb4;
@@ -234,6 +236,20 @@ class ConfigDatabaseTest {
                 VALUES ('', 'G', '%s', '%s', '%s');
                 """
                         .formatted(config.key().dataId(), config.content(), config.appName()));
+    }
+
+    @Test
+    void onlyADeleteOfTheConfigItselfIsAConflict() throws Exception {
+        addConfig(Config.of(KEY, "x"));
+        execute(targetUrl, "INSERT INTO his_config_info VALUES ('', 'G', 'app', 'D', 'gray')");
+        target.writesLeft = 0;
+        assertThat(run(OnConflict.REFUSE).conflicts().count()).isZero();
+
+        execute(targetUrl, "UPDATE his_config_info SET publish_type = NULL");
+        assertThat(run(OnConflict.REFUSE).conflicts().first())
+                .singleElement()
+                .asString()
+                .contains("deleted");
     }
 
     @Test

@@ -130,8 +130,7 @@ public final class FakeConfigServer implements AutoCloseable {
                                     given.get("namespace"),
                                     given.get("namespaceShowName"),
                                     given.get("namespaceDesc")));
-            case "GET /cs/history" ->
-                    ok(Map.of("totalCount", history.contains(key(given)) ? 1 : 0));
+            case "GET /cs/history" -> ok(Map.of("pageItems", history(key(given))));
             case "GET /cs/configs" -> given.containsKey("search") ? page(given) : read(given);
             case "POST /cs/configs" -> publish(exchange, given);
             default -> new Answer(404, "");
@@ -151,6 +150,20 @@ public final class FakeConfigServer implements AutoCloseable {
                                         "namespaceDesc",
                                         one.description()))
                 .toList();
+    }
+
+    private List<Map<String, String>> history(ConfigKey key) {
+        if (history.contains(key)) {
+            return List.of(
+                    Map.of(
+                            "opType",
+                            configs.containsKey(key) ? "I" : "D",
+                            "publishType",
+                            "formal"));
+        }
+        return betas.containsKey(key)
+                ? List.of(Map.of("opType", "I", "publishType", "gray"))
+                : List.of();
     }
 
     private Answer page(Map<String, String> given) {
