@@ -67,6 +67,8 @@ final class ConfigNacos implements AutoCloseable {
             server =
                     server.wantingLogin(SECRET, 18_000)
                             .heap(HEAP_MB)
+                            .setting("management.influx.metrics.export.enabled", "false")
+                            .setting("management.elastic.metrics.export.enabled", "false")
                             .jvmOption("-Dnacos.functionMode=");
             for (Map.Entry<String, String> setting : database.entrySet()) {
                 server = server.setting(setting.getKey(), setting.getValue());
@@ -111,7 +113,7 @@ final class ConfigNacos implements AutoCloseable {
 
     /** Nacos 1.x lets a user log in some seconds before it knows the user's roles. */
     private void awaitRights() {
-        Map<String, String> token = logIn(admin, database.isEmpty() ? admin : PASSWORD);
+        Map<String, String> token = logIn(admin, password());
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> get("", "DEFAULT_GROUP", "absent", token).status() != 403);
@@ -168,6 +170,10 @@ final class ConfigNacos implements AutoCloseable {
 
     String admin() {
         return admin;
+    }
+
+    String password() {
+        return database.isEmpty() ? admin : PASSWORD;
     }
 
     /** The value of {@code db.url.0}, {@code db.user} or {@code db.password}. */
