@@ -34,6 +34,7 @@ class PlantedFaultIT {
     @TempDir Path folder;
 
     @Test
+    @Tag("full")
     void aMirrorThatDropsEveryHundredthRecordIsNotLetThrough() throws Exception {
         RehearsalReport report = rehearse(FaultPlanter.MIRROR_DROPS, new Step.Checkpoint(true));
 

@@ -36,6 +36,7 @@ class RebuildAfterAddressChangeIT {
     @TempDir Path folder;
 
     @Test
+    @Tag("full")
     void homesOfReal241ServersServeEveryRecordAndThereIsAlwaysAWayBack() throws Exception {
         NacosServer server = RealServers.nacos("2.4.3");
         ToolRun tool = ToolRun.beside(server, folder);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules that are broken on purpose are found: a simulation that finds nothing proves nothing. */
-@Tag("slow")
+@Tag("full")
 class PlantedRulesTest {
 
     /** Enough for the best hidden of them, several times over. */

@@ -28,6 +28,7 @@ class FaultVerbsIT {
     private static final String INSTANCE = "/v1/ns/instance";
 
     @Test
+    @Tag("full")
     void inAProcess() throws IOException {
         tryVerbs(ServerMode.PROCESS);
     }
