@@ -3,6 +3,7 @@ package dev.catamaran.tool.config;
 import dev.catamaran.tool.config.Item.Kind;
 import dev.catamaran.tool.live.Progress;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,14 +35,15 @@ public record ConfigComparison(
             a.read(parts, left, progress);
             b.read(parts, right, progress);
             Findings.Collector<ItemDifference> differences = new Findings.Collector<>(limit);
+            List<String> declared = new ArrayList<>();
             for (Kind kind : Kind.of(parts)) {
-                compare(kind, left, right, differences);
+                compare(kind, left, right, differences, declared);
             }
             return new ConfigComparison(
                     new Side(left.counts(parts), left.digest(parts)),
                     new Side(right.counts(parts), right.digest(parts)),
                     differences.result(),
-                    Stream.of(available.notes(), a.blindSpots(parts), b.blindSpots(parts))
+                    Stream.of(available.notes(), a.blindSpots(parts), b.blindSpots(parts), declared)
                             .flatMap(List::stream)
                             .distinct()
                             .toList());
@@ -49,7 +51,11 @@ public record ConfigComparison(
     }
 
     private static void compare(
-            Kind kind, Snapshot left, Snapshot right, Findings.Collector<ItemDifference> found)
+            Kind kind,
+            Snapshot left,
+            Snapshot right,
+            Findings.Collector<ItemDifference> found,
+            List<String> notes)
             throws IOException {
         for (String key : left.keys(kind)) {
             if (!right.has(kind, key)) {
@@ -60,8 +66,17 @@ public record ConfigComparison(
             }
         }
         for (String key : right.keys(kind)) {
-            if (!left.has(kind, key)) {
-                found.add(ItemDifference.onlyRight(right.get(kind, key)));
+            if (left.has(kind, key)) {
+                continue;
+            }
+            Item added = right.get(kind, key);
+            if (added instanceof Namespace namespace && namespace.hasOnlyItsId()) {
+                // migrate declares a namespace in which the source has instances without declaring
+                // it
+                notes.add(
+                        "only B declares " + namespace.label() + ", without a name or description");
+            } else {
+                found.add(ItemDifference.onlyRight(added));
             }
         }
     }

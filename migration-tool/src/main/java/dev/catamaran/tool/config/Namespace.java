@@ -6,6 +6,10 @@ import java.util.Map;
 /** A namespace that an operator has created; the default namespace is none. */
 public record Namespace(String id, String name, String description) implements Item {
 
+    boolean hasOnlyItsId() {
+        return name.equals(id) && description.isEmpty();
+    }
+
     @Override
     public Kind kind() {
         return Kind.NAMESPACE;

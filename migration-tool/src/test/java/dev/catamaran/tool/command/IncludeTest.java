@@ -109,6 +109,18 @@ class IncludeTest {
     }
 
     @Test
+    void aNamespaceThatMigrateDeclaredForItsInstancesIsNoDifference() {
+        run(0, "migrate --from SOURCE --to TARGET JOURNAL" + BOTH);
+
+        target.put(new Namespace("undeclared", "undeclared", ""));
+        assertThat(run(0, "verify SOURCE TARGET" + BOTH))
+                .contains("only B declares namespace undeclared");
+
+        target.put(new Namespace("other", "Another team", ""));
+        assertThat(run(1, "verify SOURCE TARGET" + BOTH)).contains("+ namespace other");
+    }
+
+    @Test
     void anExportReadsTheSameHoweverItWasSaved() throws IOException {
         source.put(Config.of(KEY, "密码: s3cret \r\n"));
         run(0, "export --from-live SOURCE --out FILE" + BOTH);
