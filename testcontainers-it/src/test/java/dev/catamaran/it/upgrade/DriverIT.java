@@ -88,11 +88,23 @@ class DriverIT {
         upgrade.membersStayDown = false;
     }
 
-    /** The registry is down for a while, so only the end is judged, and every persistent write. */
     @ParameterizedTest
     @MethodSource(NACOS_1)
-    void rollbackReturnsToNacos1FromOneMemberAndFromJraft(SuppliedNacos nacos) throws IOException {
-        Path evidence = WholeUpgradeIT.evidence("driver-rollback", nacos);
+    void rollbackFromJraftEndsOnNacos1(SuppliedNacos nacos) throws IOException {
+        rollBackFrom("jraft", nacos);
+    }
+
+    @ParameterizedTest
+    @MethodSource(NACOS_1)
+    void rollbackFromOneMemberEndsOnNacos1(SuppliedNacos nacos) throws IOException {
+        rollBackFrom("catamaran-1", nacos);
+    }
+
+    /**
+     * The registry may be down for a while, so only the end is judged, and every persistent write.
+     */
+    private static void rollBackFrom(String step, SuppliedNacos nacos) throws IOException {
+        Path evidence = WholeUpgradeIT.evidence("rollback-" + step, nacos);
         try (MariaDb database = MariaDb.start();
                 DrivenUpgrade upgrade =
                         new DrivenUpgrade(
@@ -100,18 +112,14 @@ class DriverIT {
             upgrade.startsClients2 = false;
             upgrade.begin();
             upgrade.operator.set("settle", "5s");
-            upgrade.operator.run(0, "--until", "catamaran-1");
-            upgrade.operator.run(0, "rollback");
-            upgrade.assertEndsOn(Role.NACOS_1);
-
-            upgrade.operator.run(0, "--until", "jraft");
+            upgrade.operator.run(0, "--until", step);
             upgrade.operator.run(0, "rollback");
 
             upgrade.assertEndsOn(Role.NACOS_1);
             upgrade.run.quiet();
             upgrade.configs.finish();
             Recording recording = upgrade.run.finish();
-            WholeUpgradeIT.report(recording, nacos + " and back from JRAFT", List.of(), evidence);
+            WholeUpgradeIT.report(recording, nacos + " and back from " + step, List.of(), evidence);
             assertThat(new PersistentJudge(recording).losses())
                     .noneMatch(loss -> loss.cause() == PersistentJudge.Cause.CATAMARAN);
             Span end = recording.quiets().get(recording.quiets().size() - 1);

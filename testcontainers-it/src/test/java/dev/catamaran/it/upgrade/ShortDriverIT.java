@@ -17,13 +17,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code catamaran upgrade} on servers from Maven Central: a Nacos 2.0.4 that runs the code of 1.4,
- * and 2.5.0. {@code verify} stops after the first Nacos 2.x, and {@code -Pfull} goes to the end.
+ * and 2.5.0. It stops after the first Nacos 2.x, except in {@code -Pfull}.
  */
+@Tag("full")
 class ShortDriverIT {
 
     private static final boolean TO_THE_END = Boolean.getBoolean("catamaran.full");

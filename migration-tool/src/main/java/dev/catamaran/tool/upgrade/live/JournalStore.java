@@ -16,26 +16,53 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Keeps a job's progress in the journal, and what is too large for it in the job's folder. */
-record JournalStore(Claim claim, Path folder, String version) implements JobStore {
+/**
+ * Keeps a job's progress in the journal, and what is too large for it in the job's folder. The
+ * folder has a copy of the progress too: the embedded journal does not force its writes to disk,
+ * and has come back from a kill without its last minutes.
+ */
+record JournalStore(Claim claim, Path folder, String version, AtomicLong revision)
+        implements JobStore {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    private static final String PROGRESS = "progress.json";
+
+    /** Counts the saves of a job, which tells the newer of two copies. */
+    private static final String REVISION = "revision";
+
     /** The progress of a job; empty if its driver was killed before it saved any. */
-    static Optional<JobProgress> progress(Job job) throws IOException {
+    static Optional<JobProgress> progress(Job job, Path folder) throws IOException {
         try {
-            return job.plan().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(JSON.readValue(job.plan(), JobProgress.class));
+            return newest(job, folder).map(json -> JSON.treeToValue(json, JobProgress.class));
         } catch (JacksonException e) {
             throw new IOException(
                     "job " + job.id() + " was written by another version. Go on with that one", e);
         }
+    }
+
+    private static Optional<JsonNode> newest(Job job, Path folder) throws IOException {
+        Path file = folder.resolve(PROGRESS);
+        return Stream.of(job.plan(), Files.exists(file) ? Files.readString(file) : "")
+                .filter(text -> !text.isEmpty())
+                .map(JSON::readTree)
+                .max(Comparator.comparingLong(json -> json.path(REVISION).asLong(0)));
+    }
+
+    /** The store of a job that has just been claimed. */
+    static JournalStore of(Job job, Claim claim, Path folder, String version) throws IOException {
+        long revision = newest(job, folder).map(json -> json.path(REVISION).asLong(0)).orElse(0L);
+        return new JournalStore(claim, folder, version, new AtomicLong(revision));
     }
 
     @Override
@@ -62,7 +89,11 @@ record JournalStore(Claim claim, Path folder, String version) implements JobStor
                         step ->
                                 steps.add(
                                         Step.pending(steps.size(), step.name(), "", step.title())));
-        claim.plan(JSON.writeValueAsString(progress), new Job.Digests("", "", ""), steps);
+        ObjectNode json = JSON.valueToTree(progress);
+        json.put(REVISION, revision.incrementAndGet());
+        // the journal first, since it refuses a driver that has lost the job
+        claim.plan(json.toString(), new Job.Digests("", "", ""), steps);
+        DurableFiles.replace(folder.resolve(PROGRESS), JSON.writeValueAsBytes(json));
     }
 
     @Override

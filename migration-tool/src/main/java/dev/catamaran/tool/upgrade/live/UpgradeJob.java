@@ -90,9 +90,10 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         if (unfinished.isPresent()) {
             String id = unfinished.get().id();
             known =
-                    JournalStore.progress(unfinished.get())
+                    JournalStore.progress(unfinished.get(), folder(unfinished.get()))
                             .map(progress -> new Admission.Unfinished(id, progress));
         }
+        observer.log().accept("checking the cluster");
         Admission admission = new Admission(observer, known, takeOver);
         return rollback ? admission.rollback() : admission.upgrade();
     }
@@ -113,21 +114,14 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         boolean resumes = unfinished.isPresent() && !options.takeOver();
         String id = resumes ? unfinished.orElseThrow().id() : create(journal, options);
         Claim claim = claim(journal, id, resumes ? unfinished : Optional.empty());
-        String parent = journal.job(id).orElseThrow().arguments().getOrDefault(FOLDER, "");
-        Path folder = Path.of(parent, id);
-        JournalStore store = new JournalStore(claim, folder, version);
+        Job job = journal.job(id).orElseThrow();
+        Path folder = folder(job);
+        makePrivate(folder);
+        JournalStore store = JournalStore.of(job, claim, folder, version);
         store.save(progress);
         if (unfinished.isPresent() && !resumes) {
             claim(journal, unfinished.get().id(), unfinished)
                     .finish(JobState.DONE, "", "taken over by job " + id);
-        }
-        Files.createDirectories(Path.of(parent));
-        if (!Files.isDirectory(folder)) {
-            // the export and the output of commands may hold secrets
-            Files.createDirectory(
-                    folder,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
         }
         observer.log().accept((resumes ? "resuming job " : "job ") + id + ", files in " + folder);
         Driver.Result result;
@@ -137,6 +131,21 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         }
         finish(claim, result);
         return new Ending(id, result, report(id, folder, result));
+    }
+
+    private static Path folder(Job job) {
+        return Path.of(job.arguments().getOrDefault(FOLDER, ""), job.id());
+    }
+
+    private static void makePrivate(Path folder) throws IOException {
+        Files.createDirectories(folder.resolveSibling(".").normalize());
+        if (!Files.isDirectory(folder)) {
+            // the export and the output of commands may hold secrets
+            Files.createDirectory(
+                    folder,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+        }
     }
 
     private String create(Journal journal, Driver.Options options) throws IOException {

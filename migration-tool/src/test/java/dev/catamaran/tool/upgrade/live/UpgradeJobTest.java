@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.catamaran.tool.job.Claim;
+import dev.catamaran.tool.job.ClaimAttempt;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
@@ -14,6 +16,7 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Simulation;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,11 @@ class UpgradeJobTest {
                             });
             assertThat(failed.job()).isNotEqualTo(abandoned.job());
             assertThat(journal.job(failed.job()).orElseThrow().state()).isEqualTo(JobState.FAILED);
+
+            // a journal that has lost its last writes
+            Claim claim = ((ClaimAttempt.Claimed) journal.claim(failed.job(), "test")).claim();
+            claim.plan("", new Job.Digests("", "", ""), List.of());
+            claim.release();
 
             UpgradeJob.Ending done = run(journal, "compare", false, commands);
 
