@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjIntConsumer;
 
@@ -122,7 +123,7 @@ public final class LogReader {
         private final String place;
         private final boolean anyName;
         private final int nesting;
-        private boolean foreign;
+        private Optional<String> notUnderstood = Optional.empty();
 
         /**
          * Prepares to read it.
@@ -158,9 +159,7 @@ public final class LogReader {
                 }
                 content.unread(first);
                 Archives.unpack(content, this);
-                if (foreign) {
-                    unread.add(new UnreadLog(path, "no line of it is a log entry of Nacos"));
-                }
+                notUnderstood.ifPresent(why -> unread.add(new UnreadLog(path, why)));
             } catch (IOException e) {
                 unread.add(new UnreadLog(path, why(e)));
             }
@@ -182,7 +181,7 @@ public final class LogReader {
                                 }
                             });
             text.read(content);
-            foreign = text.isForeign();
+            notUnderstood = text.whyNotUnderstood();
         }
 
         @Override

@@ -34,6 +34,12 @@ final class LogText {
                             + "|([^\\s:]+)/[^/\\s:]+:"
                             + "|([a-z][\\w.-]*) [a-z][\\w.-]* $");
 
+    /** An entry whose date is not written as Nacos writes it. */
+    private static final Pattern OTHER_DATE =
+            Pattern.compile(
+                    "(?:\\d{4}[/.]\\d\\d[/.]\\d\\d|\\d\\d[/.-]\\d\\d[/.-]\\d{4})["
+                            + " T][\\d:]{8}.{0,60}\\b(?:INFO|WARN|ERROR)\\b");
+
     /** The first parts of a line that a container runtime has split. */
     private record Unfinished(StringBuilder text, long number, String server) {}
 
@@ -42,6 +48,7 @@ final class LogText {
     private final Map<String, Unfinished> unfinished = new HashMap<>();
     private boolean blank = true;
     private boolean anyEntry;
+    private long firstOtherDate;
 
     /**
      * Prepares to read one file.
@@ -54,9 +61,15 @@ final class LogText {
         this.entries = entries;
     }
 
-    /** Whether the file has text, but no log entry. */
-    boolean isForeign() {
-        return !blank && !anyEntry;
+    /** Why the file may hold entries that were not understood. */
+    Optional<String> whyNotUnderstood() {
+        if (!blank && !anyEntry) {
+            return Optional.of("no line of it is a log entry of Nacos");
+        }
+        return firstOtherDate == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "line " + firstOtherDate + " is an entry whose date is not yyyy-MM-dd");
     }
 
     void read(InputStream in) throws IOException {
@@ -141,10 +154,17 @@ final class LogText {
         String plain = line.indexOf(0x1b) < 0 ? line : COLOR.matcher(line).replaceAll("");
         blank &= plain.isBlank();
         LogLine.read(plain, name + ":" + number)
-                .ifPresent(
+                .ifPresentOrElse(
                         entry -> {
                             anyEntry = true;
                             entries.accept(server.isEmpty() ? server(entry) : server, entry);
+                        },
+                        () -> {
+                            int head = Math.min(plain.length(), LogLine.MAX_HEAD);
+                            if (firstOtherDate == 0
+                                    && OTHER_DATE.matcher(plain).region(0, head).find()) {
+                                firstOtherDate = number;
+                            }
                         });
     }
 
