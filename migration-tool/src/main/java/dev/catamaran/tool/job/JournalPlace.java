@@ -71,9 +71,12 @@ public final class JournalPlace {
         }
         // the first process serves the others; the key in the lock file lets only them in
         System.setProperty("h2.bindAddress", "127.0.0.1");
-        // without it a commit stays in memory for half a second, and a killed job is forgotten
+        // Without WRITE_DELAY a commit stays in memory for half a second. Where H2 has reused
+        // space, it can reopen at a much older commit after a kill.
         String url =
-                "jdbc:h2:file:" + absolute + ";AUTO_SERVER=TRUE;WRITE_DELAY=0;TRACE_LEVEL_FILE=0";
+                "jdbc:h2:file:"
+                        + absolute
+                        + ";AUTO_SERVER=TRUE;WRITE_DELAY=0;REUSE_SPACE=FALSE;TRACE_LEVEL_FILE=0";
         return new JournalPlace(
                 Database.H2, url, "catamaran", "", absolute + ENDING, Optional.of(absolute));
     }

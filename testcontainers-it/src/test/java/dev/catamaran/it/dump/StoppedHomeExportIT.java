@@ -142,6 +142,7 @@ class StoppedHomeExportIT {
                 // the harness has no external database for 3.x, whose v1 API is off by default
                 server =
                         server.setting("nacos.core.api.compatibility.admin.enabled", "true")
+                                .setting("nacos.core.api.compatibility.console.enabled", "true")
                                 .jvmOption("-DembeddedStorage=true")
                                 .jvmOption("-Dderby.system.durability=test");
             } else if (homes.size() > 1) {
