@@ -80,7 +80,7 @@ class MysqlProberTest {
                         "--require-secure-transport=ON",
                         "--init-file=" + script);
         try (MysqlProber prober = new MysqlProber(Runnable::run)) {
-            await().atMost(Duration.ofSeconds(120))
+            await().atMost(Duration.ofMinutes(2))
                     .until(() -> ask(port, "pw", READ_ONLY).verdict() == Verdict.GOOD);
             assertThat(ask(port, "wrong", "select 1").because()).contains("Access denied");
 
