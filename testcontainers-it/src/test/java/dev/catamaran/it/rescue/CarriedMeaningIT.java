@@ -3,6 +3,8 @@ package dev.catamaran.it.rescue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
@@ -40,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the tool's stand-ins assume about Nacos, held against servers of each generation. */
+@InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
 class CarriedMeaningIT {
 

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.raft.HomeOf14;
 import dev.catamaran.it.raft.OurCluster;
+import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code catamaran upgrade} on servers from Maven Central: a Nacos 2.0.4 that runs the code of 1.4,
  * and 2.5.0. It stops after the first Nacos 2.x, except in {@code -Pfull}.
  */
+@InSuite(Suite.WHOLE_UPGRADE)
 @Tag("full")
 class ShortDriverIT {
 

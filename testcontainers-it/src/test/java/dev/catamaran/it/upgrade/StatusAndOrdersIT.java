@@ -3,6 +3,8 @@ package dev.catamaran.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.it.raft.OurCluster;
+import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.ServerCluster;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs status, phase, hold and release, at a member that wants the admin token. */
+@InSuite(Suite.TOOLS)
 @Tag("full")
 class StatusAndOrdersIT {
 
