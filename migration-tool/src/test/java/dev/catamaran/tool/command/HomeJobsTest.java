@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Whatever changes homes is a job: in the journal first, listed, and resumed after a crash. */
-@Tag("slow")
+@Tag("full")
 class HomeJobsTest {
 
     @TempDir static Path template;
@@ -153,7 +153,6 @@ class HomeJobsTest {
     }
 
     @Test
-    @Tag("full")
     void anUndoThatWasKilledIsResumed() throws Exception {
         makePlan();
         assertThat(changing("rebuild", "apply", plan()).exit()).isZero();

@@ -199,7 +199,7 @@ class ExamineTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("full")
     void namesServersThatDoNotListEquallyManyServices() throws Exception {
         String path = "/nacos/v1/ns/catalog/services";
         // later servers of 2.x tell nothing but their status without it

@@ -44,6 +44,7 @@ class RaftPeersIT {
     private static final int MAX_ELECTIONS = 8;
 
     @Test
+    @Tag("full")
     void oursFollowsTwoRealServersAndAllAgree() throws Exception {
         try (Room room = new Room("2.0.4", 2)) {
             room.start(room.reals());

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Homes of real servers: renamed, read back, gone back. */
-@Tag("slow")
+@Tag("full")
 class GoldenRebuildTest {
 
     private static final String A = "127.0.0.1:8848";
