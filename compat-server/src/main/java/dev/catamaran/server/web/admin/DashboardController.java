@@ -54,7 +54,10 @@ public final class DashboardController {
     }
 
     /** One of the page's files; 404 for any other name. */
-    @GetMapping("/{name:[a-z]+\\.(?:css|js|json)}")
+    @GetMapping({
+        "/{name:dashboard\\.(?:css|js)}",
+        "/{name:(?:page|verdict|views|charts)\\.js|texts\\.json}"
+    })
     ResponseEntity<byte[]> file(@PathVariable("name") String name) {
         MediaType type = FILES.get(name);
         if (type == null) {
