@@ -10,6 +10,8 @@ import dev.catamaran.server.settings.SettingsReader;
 import dev.catamaran.server.settings.SettingsReader.Reading;
 import dev.catamaran.server.startup.StartChecks;
 import dev.catamaran.server.transition.HomeLock;
+import dev.catamaran.server.transition.TransitionView.Knowledge;
+import dev.catamaran.server.transition.TransitionWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -71,8 +74,20 @@ final class LiveMember implements AutoCloseable {
                         Map.of());
         ServerSettings read = ((Reading.Usable) reading).settings();
         StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(read);
-        return new LiveMember(
-                MemberApplication.start(read, ready, System.nanoTime(), () -> {}), all);
+        LiveMember member =
+                new LiveMember(
+                        MemberApplication.start(read, ready, System.nanoTime(), () -> {}), all);
+        member.awaitPhaseConfirmed();
+        return member;
+    }
+
+    /** A new member is ready at once, but not while it confirms the first transition entry. */
+    private void awaitPhaseConfirmed() {
+        TransitionWatch watch = bean(TransitionWatch.class);
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () -> watch.view().knowledge(),
+                        Set.of(Knowledge.APPLIED, Knowledge.FINAL)::contains);
     }
 
     private static int port() throws IOException {

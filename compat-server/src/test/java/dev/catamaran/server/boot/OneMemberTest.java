@@ -344,7 +344,10 @@ class OneMemberTest {
         assertThat(first.path("because").asString()).contains("first leader");
     }
 
+    /** A new member is ready at once, but not while it confirms the first transition entry. */
     private void awaitReady() {
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !send("GET", "/catamaran/v1/status", "").contains("NEVER_DECIDED"));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> send("GET", "/catamaran/v1/healthz/ready", "").startsWith("200"));
     }

@@ -28,8 +28,6 @@ class ScriptedCallsTest {
 
     private static final String MISSING = "400 caused: Param 'pageNo' is required.;";
 
-    private static final String APPLIED = "\"knowledge\":\"APPLIED\"";
-
     @TempDir private static Path home;
     private static LiveMember member;
 
@@ -38,9 +36,6 @@ class ScriptedCallsTest {
         member = LiveMember.start(home, Map.of());
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> member.send("POST", NS + "instance?" + ORDERS, "").equals("200 ok"));
-        // it serves before the transition group has an entry, and not while it confirms the first
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> member.send("GET", "/catamaran/v1/status", "").contains(APPLIED));
         // who checks what is shared out a moment later
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> ask("operator/distro/server?serviceName=orders").startsWith("200 "));
