@@ -2,7 +2,7 @@ package dev.catamaran.legacyraft.store;
 
 import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Position;
-import dev.catamaran.legacyraft.wire.Summary;
+import dev.catamaran.legacyraft.wire.DatumSummary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class AdoptedFiles {
     /** What the files hold that have no position and were not written since they were read. */
     private final Map<String, Datum> untouched = new HashMap<>();
 
-    private final Map<String, Summary> listed = new HashMap<>();
+    private final Map<String, DatumSummary> listed = new HashMap<>();
 
     AdoptedFiles(Path file, SafeFiles files) {
         this.file = file;
@@ -50,8 +50,8 @@ final class AdoptedFiles {
         if (!Files.exists(file)) {
             return true;
         }
-        Optional<Map<String, Summary>> read =
-                Summary.decode(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+        Optional<Map<String, DatumSummary>> read =
+                DatumSummary.decode(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
                         .value();
         read.ifPresent(listed::putAll);
         if (Files.exists(replaced)) {
@@ -95,8 +95,8 @@ final class AdoptedFiles {
             return puts;
         }
         listed.keySet().retainAll(untouched.keySet());
-        adopted.forEach(datum -> listed.put(datum.key(), Summary.of(datum)));
-        files.write(file, Summary.encode(listed.values()), true);
+        adopted.forEach(datum -> listed.put(datum.key(), DatumSummary.of(datum)));
+        files.write(file, DatumSummary.encode(listed.values()), true);
         Files.deleteIfExists(replaced);
         return held.getOrDefault(false, List.of());
     }

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
-import dev.catamaran.tool.bridge.cutover.Finish;
+import dev.catamaran.tool.bridge.cutover.BridgeTeardown;
 import dev.catamaran.tool.bridge.cutover.Report;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class BridgeFinishCommand implements Callable<Integer> {
                         "refused: the old cluster is not safe to stop. Nothing was changed.");
                 return ExitCodes.REFUSED;
             }
-            Finish finish = Finish.run(pair, TerminalProgress.ofThisProcess());
+            BridgeTeardown finish = BridgeTeardown.run(pair, TerminalProgress.ofThisProcess());
             List<String> lines = new ArrayList<>(finish.problems());
             lines.add(
                     "%d persistent copies are now ordinary instances; %d ephemeral copies were removed."

@@ -1,9 +1,9 @@
 package dev.catamaran.tool.command;
 
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.ServiceFilter;
-import dev.catamaran.tool.bridge.plan.Marks;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
@@ -123,10 +123,10 @@ final class BridgeOptions {
         Credentials newLogin =
                 new Passwords("NEW", spec).credentials(newUser, newPassword, System.getenv());
         return new ClusterPair(
-                new Cluster("old", oldMembers, oldLogin),
-                new Cluster("new", newMembers, newLogin),
+                new BridgedCluster("old", oldMembers, oldLogin),
+                new BridgedCluster("new", newMembers, newLogin),
                 filter,
-                new Marks(oldId, newId),
+                new CopyMarks(oldId, newId),
                 takeOver);
     }
 

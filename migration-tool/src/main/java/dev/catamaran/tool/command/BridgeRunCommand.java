@@ -3,8 +3,8 @@ package dev.catamaran.tool.command;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cutover.DryRun;
 import dev.catamaran.tool.bridge.sync.Bridge;
+import dev.catamaran.tool.bridge.sync.BridgeStatus;
 import dev.catamaran.tool.bridge.sync.MetricsServer;
-import dev.catamaran.tool.bridge.sync.Status;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -55,7 +55,7 @@ final class BridgeRunCommand implements Callable<Integer> {
     private static final String CLEAR_LINE = "\r\033[K";
 
     /** A line of the log as JSON: a message or a status. */
-    private record Event(String time, @Nullable String message, @Nullable Status status) {}
+    private record Event(String time, @Nullable String message, @Nullable BridgeStatus status) {}
 
     @Spec private CommandSpec spec;
 
@@ -125,9 +125,9 @@ final class BridgeRunCommand implements Callable<Integer> {
             }
             bridge.start();
             Runtime.getRuntime().addShutdownHook(new Thread(bridge::close, "bridge-stop"));
-            Status logged = null;
+            BridgeStatus logged = null;
             for (long second = 0; !bridge.awaitFinish(Duration.ofSeconds(1)); second++) {
-                Status status = bridge.status();
+                BridgeStatus status = bridge.status();
                 if (terminal && !options.json()) {
                     showStatusLine(status.text());
                 } else if (second % LOGGED_STATUS_PERIOD == 1 && !status.equals(logged)) {

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
-import dev.catamaran.tool.bridge.cutover.Observation;
 import dev.catamaran.tool.bridge.cutover.Report;
+import dev.catamaran.tool.bridge.cutover.UsageMonitor;
 import dev.catamaran.tool.live.RefusedException;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -30,7 +30,7 @@ final class BridgeWatchOptions {
             throw options.misuse("--quiet-for and --collect-for take 0 or more seconds");
         }
         pair.connect();
-        return Observation.watch(
+        return UsageMonitor.watch(
                 pair,
                 Duration.ofSeconds(quiet),
                 Duration.ofSeconds(collect),

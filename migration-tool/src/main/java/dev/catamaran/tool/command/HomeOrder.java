@@ -14,10 +14,10 @@ import java.util.SortedMap;
 sealed interface HomeOrder
         permits ApplyOrder,
                 BackupOrder,
-                DerbyOrder,
+                DerbyImportJob,
                 ForgetOrder,
                 RestoreOrder,
-                SchemaOrder,
+                SchemaApplyJob,
                 UndoOrder {
 
     /** The verb, as the journal names it. */

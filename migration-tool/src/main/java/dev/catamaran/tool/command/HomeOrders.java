@@ -63,8 +63,8 @@ final class HomeOrders {
                                                                             from.text("id")
                                                                                     .orElse(""),
                                                                             home)));
-            case SchemaOrder.VERB -> SchemaOrder.of(from);
-            case DerbyOrder.VERB -> DerbyOrder.of(from);
+            case SchemaApplyJob.VERB -> SchemaApplyJob.of(from);
+            case DerbyImportJob.VERB -> DerbyImportJob.of(from);
             default -> Optional.empty();
         };
     }

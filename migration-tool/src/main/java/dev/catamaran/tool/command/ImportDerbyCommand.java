@@ -70,8 +70,8 @@ final class ImportDerbyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DerbyOrder order =
-                new DerbyOrder(
+        DerbyImportJob order =
+                new DerbyImportJob(
                         homes, DatabaseOptions.withoutSecret(url, spec), zone, allowStale, dryRun);
         Replies replies = new Replies(spec, json);
         return HomeRun.of(spec, replies, order, HomeJob.of(journals, order, replies));

@@ -64,7 +64,7 @@ final class SchemaApplyCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--lock-wait takes 1 to " + MAX_LOCK_WAIT + " seconds");
         }
-        SchemaOrder order = new SchemaOrder(options.target(), to, create, lockWait);
+        SchemaApplyJob order = new SchemaApplyJob(options.target(), to, create, lockWait);
         Replies replies = new Replies(spec, json);
         return HomeRun.of(spec, replies, order, HomeJob.of(journals, order, replies));
     }

@@ -3,13 +3,13 @@ package dev.catamaran.tool.derby;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.NacosTables;
-import dev.catamaran.tool.schema.Preflight;
 import dev.catamaran.tool.schema.Schema;
 import dev.catamaran.tool.schema.Schema.Column;
 import dev.catamaran.tool.schema.Schema.Table;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaMigration;
 import dev.catamaran.tool.schema.SchemaPlan;
+import dev.catamaran.tool.schema.SchemaPreflight;
 import dev.catamaran.tool.schema.SchemaReader;
 import java.io.IOException;
 import java.sql.Connection;
@@ -90,7 +90,7 @@ public final class DerbyImport {
         }
         try {
             Schema schema = SchemaReader.read(job.mysql);
-            new Preflight(database, job.mysql).forFilling(NacosTables.names());
+            new SchemaPreflight(database, job.mysql).forFilling(NacosTables.names());
             job.survey(found, schema, zone);
             if (!Finding.anyRefuses(job.findings)) {
                 job.checkTarget(schema);

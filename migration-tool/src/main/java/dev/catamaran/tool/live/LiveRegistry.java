@@ -66,7 +66,7 @@ public final class LiveRegistry implements AutoCloseable {
     public LiveReading readAsSource(Progress progress) throws IOException {
         Gaps gaps = new Gaps();
         new Readiness(server, kind).await().ifPresent(doubt -> gaps.doubt(doubt.text()));
-        Survey survey = survey(gaps, progress);
+        RegistryScan survey = survey(gaps, progress);
         if (kind.isAtLeast(2, 2)) {
             survey.compareWith(new PersistentClients(server, kind));
         }
@@ -119,12 +119,12 @@ public final class LiveRegistry implements AutoCloseable {
         return listing(new Gaps()).services();
     }
 
-    private Survey survey(Progress progress) throws IOException {
+    private RegistryScan survey(Progress progress) throws IOException {
         return survey(new Gaps(), progress);
     }
 
-    private Survey survey(Gaps gaps, Progress progress) throws IOException {
-        Survey survey = new Survey(reader(gaps), gaps, parallel);
+    private RegistryScan survey(Gaps gaps, Progress progress) throws IOException {
+        RegistryScan survey = new RegistryScan(reader(gaps), gaps, parallel);
         survey.readAll("reading " + server.address(), progress);
         return survey;
     }

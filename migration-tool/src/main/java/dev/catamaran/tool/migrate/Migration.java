@@ -77,7 +77,8 @@ public final class Migration {
             }
             Loaded.Records source = (Loaded.Records) loaded;
             LiveRegistry registry = connect(server, source.records());
-            Preflight preflight = Preflight.of(settings, source, inspect(registry), Set.of());
+            MigrationPreflight preflight =
+                    MigrationPreflight.of(settings, source, inspect(registry), Set.of());
             if (preflight.refusal().isPresent()) {
                 return refused(Verdict.REFUSED, preflight);
             }
@@ -153,13 +154,14 @@ public final class Migration {
                                 + " again");
             }
             LiveRegistry registry = connect(server, records);
-            Preflight.Target target = inspect(registry);
+            MigrationPreflight.Target target = inspect(registry);
             Set<String> begun =
                     steps.stream()
                             .filter(step -> step.state() != Step.State.DONE)
                             .map(Step::subject)
                             .collect(Collectors.toSet());
-            Preflight preflight = Preflight.of(settings, (Loaded.Records) loaded, target, begun);
+            MigrationPreflight preflight =
+                    MigrationPreflight.of(settings, (Loaded.Records) loaded, target, begun);
             if (preflight.refusal().isPresent()) {
                 return refused(resumed ? Verdict.FAILED : Verdict.REFUSED, preflight);
             }
@@ -185,17 +187,17 @@ public final class Migration {
         }
     }
 
-    private Preflight.Target inspect(LiveRegistry registry) throws IOException {
+    private MigrationPreflight.Target inspect(LiveRegistry registry) throws IOException {
         registry.requireReady();
         Map<String, String> history =
                 journal.isEmpty()
                         ? Map.of()
                         : CopyHistory.of(journal.get(), settings.to(), registry.members());
-        return new Preflight.Target(
+        return new MigrationPreflight.Target(
                 registry.kind(), registry.limits(), registry.readAsTarget(progress), history);
     }
 
-    private MigrationReport refused(Verdict verdict, Preflight preflight) {
+    private MigrationReport refused(Verdict verdict, MigrationPreflight preflight) {
         return MigrationReport.early(
                 verdict,
                 preflight.refusal().orElseThrow(),
@@ -228,7 +230,7 @@ public final class Migration {
         private final Claim claim;
         private final LeaseKeeper lease;
         private final LiveRegistry registry;
-        private final Preflight preflight;
+        private final MigrationPreflight preflight;
         private final List<String> failures = new ArrayList<>();
         private final List<String> created = new ArrayList<>();
         private final List<String> unlisted = new ArrayList<>();
@@ -237,7 +239,11 @@ public final class Migration {
         private int removed;
         private long writingNanos;
 
-        Passes(Claim claim, LeaseKeeper lease, LiveRegistry registry, Preflight preflight) {
+        Passes(
+                Claim claim,
+                LeaseKeeper lease,
+                LiveRegistry registry,
+                MigrationPreflight preflight) {
             this.claim = claim;
             this.lease = lease;
             this.registry = registry;

@@ -29,7 +29,7 @@ final class PlanRecord {
      * A step for each service that is written. One that is equal already gets a finished step,
      * unless the history knows it so: later runs tell by these what the target has changed.
      */
-    static List<Step> steps(Preflight preflight, Map<String, String> history) {
+    static List<Step> steps(MigrationPreflight preflight, Map<String, String> history) {
         MigrationPlan plan = preflight.plan();
         SortedSet<ServiceKey> keys = new TreeSet<>(plan.work().keySet());
         keys.addAll(plan.wanted().entries().keySet());

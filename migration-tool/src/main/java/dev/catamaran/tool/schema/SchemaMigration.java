@@ -111,7 +111,7 @@ public final class SchemaMigration implements AutoCloseable {
                 throw new SchemaException(plan.refusals(database.place()));
             }
             if (!plan.changes().isEmpty()) {
-                new Preflight(database, connection).forChanges(plan.changes());
+                new SchemaPreflight(database, connection).forChanges(plan.changes());
             }
             return plan;
         } catch (SQLException e) {

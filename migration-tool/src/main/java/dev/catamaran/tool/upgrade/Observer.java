@@ -21,7 +21,8 @@ import java.util.function.Function;
  *
  * @param log takes the lines of progress
  */
-public record Observer(UpgradeFile file, Cluster cluster, Ticker ticker, Consumer<String> log) {
+public record Observer(
+        UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log) {
 
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final long LOG_INTERVAL_MS = 15_000;

@@ -4,7 +4,7 @@ import dev.catamaran.legacyraft.core.Datum;
 import dev.catamaran.legacyraft.core.Effect;
 import dev.catamaran.legacyraft.core.KeyMap;
 import dev.catamaran.legacyraft.core.Position;
-import dev.catamaran.legacyraft.wire.Summary;
+import dev.catamaran.legacyraft.wire.DatumSummary;
 import dev.catamaran.server.member.MemberClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class FirstStartReads {
     private Optional<Cached> cached = Optional.empty();
 
     private record Cached(
-            Position version, CompletableFuture<Optional<Map<String, Summary>>> summaries) {}
+            Position version, CompletableFuture<Optional<Map<String, DatumSummary>>> summaries) {}
 
     FirstStartReads(MemberClient client, DatumReads reads) {
         this.client = client;
@@ -86,10 +86,10 @@ final class FirstStartReads {
                         });
     }
 
-    private static List<String> wanted(Map<String, Summary> theirs, KeyMap<Datum> own) {
+    private static List<String> wanted(Map<String, DatumSummary> theirs, KeyMap<Datum> own) {
         List<String> wanted = new ArrayList<>();
         int conflicts = 0;
-        for (Summary summary : theirs.values()) {
+        for (DatumSummary summary : theirs.values()) {
             Optional<Datum> held = own.get(summary.key());
             int age = held.map(summary::compareAge).orElse(1);
             if (age > 0) {
@@ -142,14 +142,14 @@ final class FirstStartReads {
         cached = Optional.empty();
     }
 
-    private CompletableFuture<Optional<Map<String, Summary>>> summaries(
+    private CompletableFuture<Optional<Map<String, DatumSummary>>> summaries(
             String member, Position version) {
         String path = DatumReads.SUMMARIES + "?" + DatumReads.VERSION + "=" + version.packed();
         return client.send("GET", member, path, "text/plain", new byte[0], TIMEOUT)
                 .handleAsync(
                         (answer, failure) ->
                                 failure == null && answer.status() == 200
-                                        ? Summary.decode(answer.text()).value()
+                                        ? DatumSummary.decode(answer.text()).value()
                                         : Optional.empty());
     }
 }

@@ -9,10 +9,10 @@ import dev.catamaran.legacyraft.wire.BeatForm;
 import dev.catamaran.legacyraft.wire.Bodies;
 import dev.catamaran.legacyraft.wire.CommitForm;
 import dev.catamaran.legacyraft.wire.DatumForm;
+import dev.catamaran.legacyraft.wire.DatumSummary;
 import dev.catamaran.legacyraft.wire.NamesForm;
 import dev.catamaran.legacyraft.wire.PeerForm;
 import dev.catamaran.legacyraft.wire.PublishForm;
-import dev.catamaran.legacyraft.wire.Summary;
 import dev.catamaran.legacyraft.wire.WireLimits;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.v1.LegacyKey;
@@ -306,9 +306,9 @@ final class LegacyRaftController {
                         state ->
                                 text(
                                         200,
-                                        Summary.encode(
+                                        DatumSummary.encode(
                                                 state.datumsAt(version).values().stream()
-                                                        .map(Summary::of)
+                                                        .map(DatumSummary::of)
                                                         .toList())))
                 .orElseGet(() -> text(500, STOPPED));
     }

@@ -5,9 +5,9 @@ import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.legacyraft.wire.BeatForm;
 import dev.catamaran.legacyraft.wire.CommitForm;
 import dev.catamaran.legacyraft.wire.DatumForm;
+import dev.catamaran.legacyraft.wire.DatumSummary;
 import dev.catamaran.legacyraft.wire.NamesForm;
 import dev.catamaran.legacyraft.wire.PeerForm;
-import dev.catamaran.legacyraft.wire.Summary;
 import dev.catamaran.legacyraft.wire.WireLimits;
 import dev.catamaran.server.member.MemberClient;
 import java.net.ConnectException;
@@ -98,7 +98,7 @@ final class LoopbackClient implements MemberClient {
                     CompletableFuture.completedFuture(
                             new RaftReply(
                                     200,
-                                    Summary.encode(
+                                    DatumSummary.encode(
                                             stack
                                                     .state()
                                                     .orElseThrow()
@@ -110,7 +110,7 @@ final class LoopbackClient implements MemberClient {
                                                                                     + 1)))
                                                     .values()
                                                     .stream()
-                                                    .map(Summary::of)
+                                                    .map(DatumSummary::of)
                                                     .toList())));
             case "names" ->
                     CompletableFuture.completedFuture(

@@ -13,7 +13,7 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.CatalogJson.Host;
 import dev.catamaran.tool.bridge.cluster.CatalogJson.Listed;
-import dev.catamaran.tool.bridge.plan.Marks;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.config.ConfigKey;
 import dev.catamaran.tool.live.EntryForm;
 import dev.catamaran.tool.live.Generation;
@@ -53,11 +53,11 @@ public final class Catalog {
     /** A client that is told of changes to a service. */
     public record Subscriber(ServiceKey service, String ip, String agent) {}
 
-    private final Member member;
+    private final BridgedServer member;
     private final ServerKind kind;
     private final boolean v3;
 
-    Catalog(Member member, ServerKind kind) {
+    Catalog(BridgedServer member, ServerKind kind) {
         this.member = member;
         this.kind = kind;
         this.v3 = kind.generation() == Generation.V3X;
@@ -98,8 +98,8 @@ public final class Catalog {
      * @param withInstances whether to fetch all instances, which costs far more than their counts
      * @param incoming the marks of the copies that belong in this cluster
      */
-    public Map<ServiceKey, Summary> list(String namespace, boolean withInstances, Marks incoming)
-            throws IOException {
+    public Map<ServiceKey, Summary> list(
+            String namespace, boolean withInstances, CopyMarks incoming) throws IOException {
         Map<ServiceKey, Summary> services = new HashMap<>();
         // with instances, the code of 1.x (also in 2.0 and 2.1) counts pages from 0
         for (int page = withInstances && !kind.isAtLeast(2, 2) ? 0 : 1; ; page++) {
@@ -140,7 +140,7 @@ public final class Catalog {
                 : required(parse(reply, CatalogJson.COUNTS).list(), reply);
     }
 
-    private static Summary summary(Listed service, Marks incoming) {
+    private static Summary summary(Listed service, CopyMarks incoming) {
         int instances = 0;
         int healthy = 0;
         long hash = 0;

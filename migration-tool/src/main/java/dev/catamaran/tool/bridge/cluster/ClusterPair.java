@@ -1,8 +1,8 @@
 package dev.catamaran.tool.bridge.cluster;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.plan.Marks;
-import dev.catamaran.tool.bridge.plan.Planner;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
+import dev.catamaran.tool.bridge.plan.CopyPlanner;
 import dev.catamaran.tool.live.Generation;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
@@ -25,19 +25,23 @@ public final class ClusterPair implements AutoCloseable {
      * @param marks those of copies from the old cluster to the new one
      */
     public ClusterPair(
-            Cluster older, Cluster newer, ServiceFilter filter, Marks marks, boolean takeOver) {
-        toNew = new Direction(older, newer, new Planner(marks, true, takeOver));
-        toOld = new Direction(newer, older, new Planner(marks.reversed(), false, takeOver));
+            BridgedCluster older,
+            BridgedCluster newer,
+            ServiceFilter filter,
+            CopyMarks marks,
+            boolean takeOver) {
+        toNew = new Direction(older, newer, new CopyPlanner(marks, true, takeOver));
+        toOld = new Direction(newer, older, new CopyPlanner(marks.reversed(), false, takeOver));
         this.filter = filter;
         namespaces.add(ServiceKey.DEFAULT_NAMESPACE);
         namespaces.addAll(filter.namedNamespaces());
     }
 
-    public Cluster older() {
+    public BridgedCluster older() {
         return toNew.source();
     }
 
-    public Cluster newer() {
+    public BridgedCluster newer() {
         return toNew.target();
     }
 
@@ -63,8 +67,8 @@ public final class ClusterPair implements AutoCloseable {
     }
 
     /** Adds a cluster's namespaces: those in its console, and those used without being declared. */
-    public void discover(Cluster cluster) throws IOException {
-        Member member = cluster.member();
+    public void discover(BridgedCluster cluster) throws IOException {
+        BridgedServer member = cluster.member();
         namespaces.addAll(member.catalog().namespacesInUse());
         member.namespaces().listed().ifPresent(namespaces::addAll);
     }
@@ -75,7 +79,7 @@ public final class ClusterPair implements AutoCloseable {
      * @throws RefusedException if they cannot, or one does not answer; the message says what to do
      */
     public void connect() throws RefusedException {
-        for (Cluster cluster : List.of(older(), newer())) {
+        for (BridgedCluster cluster : List.of(older(), newer())) {
             try {
                 cluster.connect();
             } catch (IOException e) {
@@ -95,8 +99,8 @@ public final class ClusterPair implements AutoCloseable {
 
     /** Why the two clusters, which both answer, cannot be bridged. */
     public Optional<String> mismatch() throws IOException {
-        Member oldMember = older().member();
-        Member newMember = newer().member();
+        BridgedServer oldMember = older().member();
+        BridgedServer newMember = newer().member();
         Set<String> oldList = oldMember.catalog().members();
         Set<String> newList = newMember.catalog().members();
         // standalone servers in two containers may well report the same address

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.bridge.cluster;
 
-import dev.catamaran.tool.bridge.plan.Planner;
+import dev.catamaran.tool.bridge.plan.CopyPlanner;
 
 /** Old to new, or new to old. */
-public record Direction(Cluster source, Cluster target, Planner planner) {}
+public record Direction(BridgedCluster source, BridgedCluster target, CopyPlanner planner) {}

@@ -5,8 +5,8 @@ import static dev.catamaran.tool.bridge.cluster.CatalogJson.JSON;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.plan.Marks;
-import dev.catamaran.tool.bridge.plan.Write;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
+import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.live.Generation;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerKind;
@@ -36,13 +36,13 @@ public final class InstanceWriter {
 
     private record Address(String ip, int port, String clusterName) {}
 
-    private final Member member;
+    private final BridgedServer member;
     private final ServerKind kind;
     private final boolean v3;
     private final String clientPath;
     private final String adminPath;
 
-    InstanceWriter(Member member, ServerKind kind) {
+    InstanceWriter(BridgedServer member, ServerKind kind) {
         this.member = member;
         this.kind = kind;
         v3 = kind.generation() == Generation.V3X;
@@ -50,12 +50,12 @@ public final class InstanceWriter {
         adminPath = v3 ? "/v3/admin/ns/instance" : "/v1/ns/instance";
     }
 
-    public void apply(Write write) throws IOException {
+    public void apply(CopyWrite write) throws IOException {
         InstanceRecord copy = write.copy();
         switch (write.action()) {
             case REGISTER -> register(copy);
             case WITHDRAW -> deregister(copy);
-            case DISABLE -> send(withFields("PUT", adminPath, Marks.stripped(copy), false));
+            case DISABLE -> send(withFields("PUT", adminPath, CopyMarks.stripped(copy), false));
         }
     }
 
@@ -115,7 +115,7 @@ public final class InstanceWriter {
         }
         InstanceKey key = copy.key();
         Map<String, String> marks = new TreeMap<>();
-        Marks.KEYS.forEach(mark -> marks.put(mark, ""));
+        CopyMarks.KEYS.forEach(mark -> marks.put(mark, ""));
         Address address = new Address(key.ip(), key.port(), key.cluster());
         ServerReply reply =
                 member.send(

@@ -59,7 +59,7 @@ public final class ServiceFilter {
     }
 
     public boolean includes(ServiceKey key) {
-        return !key.equals(Presence.SERVICE) && matches(key);
+        return !key.equals(BridgeRegistration.SERVICE) && matches(key);
     }
 
     public boolean includes(ConfigKey key) {

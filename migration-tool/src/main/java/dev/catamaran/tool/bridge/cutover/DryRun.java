@@ -3,9 +3,9 @@ package dev.catamaran.tool.bridge.cutover;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
 import dev.catamaran.tool.bridge.plan.ConfigAction;
+import dev.catamaran.tool.bridge.plan.CopyPlan;
+import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.bridge.plan.Finding;
-import dev.catamaran.tool.bridge.plan.Plan;
-import dev.catamaran.tool.bridge.plan.Write;
 import dev.catamaran.tool.bridge.sync.Bridge;
 import dev.catamaran.tool.bridge.sync.ConfigCopier;
 import dev.catamaran.tool.config.ConfigKey;
@@ -36,13 +36,13 @@ public record DryRun(int services, List<Change> changes, List<String> problems) 
     /** Reads both clusters and writes nothing. */
     public static DryRun of(ClusterPair pair, Bridge.Settings settings, Progress progress)
             throws InterruptedException {
-        Survey survey = Survey.of(pair, progress);
+        PairSnapshot survey = PairSnapshot.of(pair, progress);
         List<Change> changes = new ArrayList<>();
         Set<String> problems = new LinkedHashSet<>(survey.unread());
-        for (Survey.Service service : survey.services()) {
+        for (PairSnapshot.Service service : survey.services()) {
             for (Direction direction : pair.directions()) {
-                Plan plan = service.plan(pair, direction);
-                for (Write write : plan.writes()) {
+                CopyPlan plan = service.plan(pair, direction);
+                for (CopyWrite write : plan.writes()) {
                     changes.add(
                             new Change(
                                     write.action().name().toLowerCase(Locale.ROOT),

@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgeRegistration;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
-import dev.catamaran.tool.bridge.cluster.Presence;
-import dev.catamaran.tool.bridge.plan.Plan;
+import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.bridge.plan.RemovalHold;
 import dev.catamaran.tool.live.RefusedException;
 import dev.failsafe.RateLimiter;
@@ -48,12 +48,12 @@ public final class Bridge implements AutoCloseable {
      */
     public record Settings(int writesPerSecond, boolean configs, boolean deleteConfigs) {}
 
-    private final Context context;
+    private final BridgeContext context;
     private final ClusterPair pair;
     private final Settings settings;
     private final Election election;
-    private final Watcher oldWatcher;
-    private final Watcher newWatcher;
+    private final ChangePoller oldWatcher;
+    private final ChangePoller newWatcher;
     private final Map<ServiceKey, BridgedService> services = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timers = Executors.newScheduledThreadPool(TIMERS);
     private final ExecutorService workers = Executors.newFixedThreadPool(WORKERS);
@@ -73,9 +73,9 @@ public final class Bridge implements AutoCloseable {
         this.pair = pair;
         this.settings = settings;
         context =
-                new Context(
+                new BridgeContext(
                         pair,
-                        new Notices(
+                        new ProblemLog(
                                 text -> {
                                     // stopping interrupts calls, and that is no news
                                     if (!closed) {
@@ -88,10 +88,10 @@ public final class Bridge implements AutoCloseable {
                 new Election(
                         context,
                         settings.configs()
-                                ? Presence.Role.SERVICES_AND_CONFIGS
-                                : Presence.Role.SERVICES);
-        oldWatcher = new Watcher(context, pair.toOld(), this::changed);
-        newWatcher = new Watcher(context, pair.toNew(), this::changed);
+                                ? BridgeRegistration.Role.SERVICES_AND_CONFIGS
+                                : BridgeRegistration.Role.SERVICES);
+        oldWatcher = new ChangePoller(context, pair.toOld(), this::changed);
+        newWatcher = new ChangePoller(context, pair.toNew(), this::changed);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class Bridge implements AutoCloseable {
      */
     public void start() throws IOException {
         checkClusters();
-        for (Watcher watcher : List.of(oldWatcher, newWatcher)) {
+        for (ChangePoller watcher : List.of(oldWatcher, newWatcher)) {
             election.exchange(watcher.cluster());
             repeat(TICK_MILLIS, watcher::pollIfDue);
             repeat(DISCOVERY_MILLIS, watcher::discover);
@@ -123,9 +123,9 @@ public final class Bridge implements AutoCloseable {
      * this is a restart, and refusing would let those copies expire.
      */
     private void checkClusters() throws IOException {
-        Map<Cluster, String> failures = new LinkedHashMap<>();
-        for (Watcher watcher : List.of(oldWatcher, newWatcher)) {
-            Cluster cluster = watcher.cluster();
+        Map<BridgedCluster, String> failures = new LinkedHashMap<>();
+        for (ChangePoller watcher : List.of(oldWatcher, newWatcher)) {
+            BridgedCluster cluster = watcher.cluster();
             try {
                 cluster.connect();
                 watcher.discover();
@@ -178,7 +178,7 @@ public final class Bridge implements AutoCloseable {
             services.replaceAll((key, before) -> new BridgedService(context, key));
         }
         if (active) {
-            long now = Context.now();
+            long now = BridgeContext.now();
             services.forEach((key, service) -> schedule(key, service, now));
         }
     }
@@ -189,7 +189,7 @@ public final class Bridge implements AutoCloseable {
         } else if (service.isGone(now)) {
             services.computeIfPresent(key, (same, known) -> known.isGone(now) ? null : known);
         }
-        for (Copier copier : service.copiers()) {
+        for (InstanceCopier copier : service.copiers()) {
             if (copier.leases().claim(now)) {
                 boolean atOld = copier.direction().target().equals(pair.older());
                 (atOld ? oldRenewers : newRenewers)
@@ -198,7 +198,7 @@ public final class Bridge implements AutoCloseable {
         }
     }
 
-    private void renew(BridgedService service, Copier copier, boolean atOld) {
+    private void renew(BridgedService service, InstanceCopier copier, boolean atOld) {
         if (!copier.leases().renew(context.notices())) {
             service.changed();
         } else if (atOld && oldWatcher.losesHeartbeats()) {
@@ -237,8 +237,8 @@ public final class Bridge implements AutoCloseable {
         return finished.await(limit.toMillis(), MILLISECONDS);
     }
 
-    public Status status() {
-        return new Status(
+    public BridgeStatus status() {
+        return new BridgeStatus(
                 active,
                 services.size(),
                 (int) services.values().stream().filter(BridgedService::hasProblem).count(),
@@ -246,14 +246,14 @@ public final class Bridge implements AutoCloseable {
                 side(pair.newer()));
     }
 
-    private Status.Side side(Cluster cluster) {
+    private BridgeStatus.Side side(BridgedCluster cluster) {
         int copies = 0;
         int held = 0;
         int pending = 0;
         for (BridgedService service : services.values()) {
-            for (Copier copier : service.copiers()) {
+            for (InstanceCopier copier : service.copiers()) {
                 if (copier.direction().target().equals(cluster)) {
-                    Plan plan = copier.plan();
+                    CopyPlan plan = copier.plan();
                     copies += plan.kept().size();
                     held += plan.held();
                     pending += plan.writes().size();
@@ -261,7 +261,8 @@ public final class Bridge implements AutoCloseable {
             }
         }
         RemovalHold hold = cluster.hold();
-        return new Status.Side(hold.isAnswering(), hold.isOn(Context.now()), copies, held, pending);
+        return new BridgeStatus.Side(
+                hold.isAnswering(), hold.isOn(BridgeContext.now()), copies, held, pending);
     }
 
     /** Stops all writes, and then tells the other bridges. */

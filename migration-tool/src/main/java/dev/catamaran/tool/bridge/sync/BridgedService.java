@@ -1,7 +1,7 @@
 package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ServiceState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,26 +21,26 @@ final class BridgedService {
 
     private static final long AT_REST_MILLIS = 300_000;
 
-    private final Context context;
+    private final BridgeContext context;
     private final ServiceKey key;
-    private final Copier toNew;
-    private final Copier toOld;
+    private final InstanceCopier toNew;
+    private final InstanceCopier toOld;
     private long dueAt;
     private boolean running;
     private boolean adopted;
     private volatile long wroteAt = -AT_REST_MILLIS;
-    private volatile List<Cluster> awaited = List.of();
+    private volatile List<BridgedCluster> awaited = List.of();
     private volatile boolean unreadable;
     private volatile boolean absent;
 
-    BridgedService(Context context, ServiceKey key) {
+    BridgedService(BridgeContext context, ServiceKey key) {
         this.context = context;
         this.key = key;
-        toNew = new Copier(context, key, context.pair().toNew());
-        toOld = new Copier(context, key, context.pair().toOld());
+        toNew = new InstanceCopier(context, key, context.pair().toNew());
+        toOld = new InstanceCopier(context, key, context.pair().toOld());
     }
 
-    List<Copier> copiers() {
+    List<InstanceCopier> copiers() {
         return List.of(toNew, toOld);
     }
 
@@ -59,7 +59,7 @@ final class BridgedService {
 
     /** Whether the service is due. If so, the caller must run {@link #reconcile}. */
     synchronized boolean claim(long now) {
-        if (running || now < wroteAt + Copier.SETTLE_MILLIS) {
+        if (running || now < wroteAt + InstanceCopier.SETTLE_MILLIS) {
             return false;
         }
         boolean released = awaited.stream().anyMatch(cluster -> isReady(cluster, now));
@@ -67,18 +67,18 @@ final class BridgedService {
             return false;
         }
         running = true;
-        dueAt = Copier.NEVER;
+        dueAt = InstanceCopier.NEVER;
         return true;
     }
 
     /** Whether a cluster that this service waits for answers again, or its hold has ended. */
-    private boolean isReady(Cluster cluster, long now) {
-        Copier from = cluster.equals(context.pair().older()) ? toNew : toOld;
+    private boolean isReady(BridgedCluster cluster, long now) {
+        InstanceCopier from = cluster.equals(context.pair().older()) ? toNew : toOld;
         return from.plan().held() > 0 ? !cluster.hold().isOn(now) : cluster.hold().isAnswering();
     }
 
     void reconcile() {
-        long next = Context.now() + READ_RETRY_MILLIS;
+        long next = BridgeContext.now() + READ_RETRY_MILLIS;
         try {
             next = readAndWrite();
         } finally {
@@ -90,13 +90,13 @@ final class BridgedService {
     }
 
     private long readAndWrite() {
-        List<Cluster> waitFor = new ArrayList<>();
+        List<BridgedCluster> waitFor = new ArrayList<>();
         unreadable = false;
         Optional<ServiceState> older = read(context.pair().older(), waitFor);
         Optional<ServiceState> newer = read(context.pair().newer(), waitFor);
-        long readAt = Context.now();
+        long readAt = BridgeContext.now();
         long next = Math.min(toNew.replan(older, newer), toOld.replan(newer, older));
-        for (Copier copier : copiers()) {
+        for (InstanceCopier copier : copiers()) {
             if (copier.plan().held() > 0) {
                 waitFor.add(copier.direction().source());
             }
@@ -104,7 +104,7 @@ final class BridgedService {
         awaited = waitFor;
         if (older.isEmpty() || newer.isEmpty()) {
             absent = false;
-            return unreadable ? readAt + READ_RETRY_MILLIS : Copier.NEVER;
+            return unreadable ? readAt + READ_RETRY_MILLIS : InstanceCopier.NEVER;
         }
         absent = older.get().settings().isEmpty() && newer.get().settings().isEmpty();
         boolean hasWrites = copiers().stream().anyMatch(one -> !one.plan().writes().isEmpty());
@@ -117,7 +117,7 @@ final class BridgedService {
         }
         next = Math.min(next, toNew.write(older.get(), newer.get(), readAt));
         next = Math.min(next, toOld.write(newer.get(), older.get(), readAt));
-        long now = Context.now();
+        long now = BridgeContext.now();
         if (hasWrites) {
             wroteAt = now;
         }
@@ -126,7 +126,7 @@ final class BridgedService {
     }
 
     /** Does not call a cluster that is down: every worker would wait for its timeouts. */
-    private Optional<ServiceState> read(Cluster cluster, List<Cluster> waitFor) {
+    private Optional<ServiceState> read(BridgedCluster cluster, List<BridgedCluster> waitFor) {
         if (!cluster.hold().isAnswering()) {
             waitFor.add(cluster);
             return Optional.empty();

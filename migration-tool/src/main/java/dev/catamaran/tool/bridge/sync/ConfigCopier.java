@@ -47,12 +47,12 @@ public final class ConfigCopier {
         }
     }
 
-    private final Context context;
+    private final BridgeContext context;
     private final ClusterPair pair;
     private final boolean deletes;
     private long dueAt;
 
-    ConfigCopier(Context context, boolean deletes) {
+    ConfigCopier(BridgeContext context, boolean deletes) {
         this.context = context;
         this.pair = context.pair();
         this.deletes = deletes;
@@ -87,7 +87,7 @@ public final class ConfigCopier {
 
     /** A listing reads every content from the database, so a slow one is repeated less often. */
     void copyIfDue() {
-        long start = Context.now();
+        long start = BridgeContext.now();
         if (start < dueAt
                 || !pair.older().hold().isAnswering()
                 || !pair.newer().hold().isAnswering()) {
@@ -100,7 +100,7 @@ public final class ConfigCopier {
                 tell("the configs of namespace " + namespace, "are not copied", e);
             }
         }
-        long end = Context.now();
+        long end = BridgeContext.now();
         dueAt = end + Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, 4 * (end - start)));
     }
 

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.bridge.sync;
 
-import dev.catamaran.tool.bridge.cluster.Cluster;
-import dev.catamaran.tool.bridge.cluster.Presence;
+import dev.catamaran.tool.bridge.cluster.BridgeRegistration;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -13,16 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Election {
 
-    private final Context context;
-    private final Presence presence;
-    private final Map<Cluster, Presence.Peers> peers = new ConcurrentHashMap<>();
+    private final BridgeContext context;
+    private final BridgeRegistration presence;
+    private final Map<BridgedCluster, BridgeRegistration.Peers> peers = new ConcurrentHashMap<>();
 
-    Election(Context context, Presence.Role role) {
+    Election(BridgeContext context, BridgeRegistration.Role role) {
         this.context = context;
-        this.presence = new Presence(context.pair(), role);
+        this.presence = new BridgeRegistration(context.pair(), role);
     }
 
-    void exchange(Cluster cluster) {
+    void exchange(BridgedCluster cluster) {
         if (!cluster.hold().isAnswering()) {
             peers.remove(cluster);
             return;
@@ -37,12 +37,12 @@ final class Election {
     }
 
     boolean isActive() {
-        List<Presence.Peers> known = List.copyOf(peers.values());
-        return known.isEmpty() || !known.stream().allMatch(Presence.Peers::senior);
+        List<BridgeRegistration.Peers> known = List.copyOf(peers.values());
+        return known.isEmpty() || !known.stream().allMatch(BridgeRegistration.Peers::senior);
     }
 
     boolean isFinishing() {
-        return peers.values().stream().anyMatch(Presence.Peers::finishing);
+        return peers.values().stream().anyMatch(BridgeRegistration.Peers::finishing);
     }
 
     void leave() {

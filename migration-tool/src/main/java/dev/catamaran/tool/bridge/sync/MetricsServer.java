@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -32,28 +32,28 @@ public final class MetricsServer implements AutoCloseable {
         this.bridge = bridge;
         server = HttpServer.create(address, 0);
         gauge("active", status -> status.active() ? 1 : 0);
-        gauge("services", Status::services);
-        gauge("problems", Status::problems);
-        register(pair.older(), Status::oldCluster);
-        register(pair.newer(), Status::newCluster);
+        gauge("services", BridgeStatus::services);
+        gauge("problems", BridgeStatus::problems);
+        register(pair.older(), BridgeStatus::oldCluster);
+        register(pair.newer(), BridgeStatus::newCluster);
         server.createContext("/metrics", this::scrape);
         server.setExecutor(threads);
         server.start();
     }
 
-    private void register(Cluster cluster, Function<Status, Status.Side> side) {
+    private void register(BridgedCluster cluster, Function<BridgeStatus, BridgeStatus.Side> side) {
         String[] tags = {"cluster", cluster.side()};
         gauge("up", status -> side.apply(status).answering() ? 1 : 0, tags);
         gauge("holding", status -> side.apply(status).holding() ? 1 : 0, tags);
         gauge("copies", status -> side.apply(status).copies(), tags);
         gauge("held", status -> side.apply(status).held(), tags);
         gauge("pending", status -> side.apply(status).pending(), tags);
-        FunctionCounter.builder("catamaran.bridge.calls", cluster, Cluster::calls)
+        FunctionCounter.builder("catamaran.bridge.calls", cluster, BridgedCluster::calls)
                 .tags(tags)
                 .register(registry);
     }
 
-    private void gauge(String name, ToDoubleFunction<Status> value, String... tags) {
+    private void gauge(String name, ToDoubleFunction<BridgeStatus> value, String... tags) {
         Gauge.builder("catamaran.bridge." + name, () -> value.applyAsDouble(bridge.status()))
                 .tags(tags)
                 .register(registry);

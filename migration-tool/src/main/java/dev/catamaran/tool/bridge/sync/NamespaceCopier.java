@@ -14,10 +14,10 @@ import java.util.SortedSet;
 /** Declares the old cluster's namespaces in the new one, so that its console shows them. */
 final class NamespaceCopier {
 
-    private final Context context;
+    private final BridgeContext context;
     private final Set<String> handled = new HashSet<>(Set.of(ServiceKey.DEFAULT_NAMESPACE));
 
-    NamespaceCopier(Context context) {
+    NamespaceCopier(BridgeContext context) {
         this.context = context;
     }
 

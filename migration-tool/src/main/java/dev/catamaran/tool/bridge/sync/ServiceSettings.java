@@ -4,9 +4,9 @@ import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ServiceState;
-import dev.catamaran.tool.bridge.plan.Plan;
+import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.live.RegistryWriter;
 import dev.catamaran.tool.live.VisibleRecords;
 import java.io.IOException;
@@ -19,8 +19,8 @@ final class ServiceSettings {
 
     private ServiceSettings() {}
 
-    static void copy(Context context, ServiceState from, ServiceState to, Plan plan) {
-        Cluster target = context.pair().newer();
+    static void copy(BridgeContext context, ServiceState from, ServiceState to, CopyPlan plan) {
+        BridgedCluster target = context.pair().newer();
         from.settings()
                 .ifPresent(
                         source -> {
@@ -40,7 +40,8 @@ final class ServiceSettings {
                         });
     }
 
-    private static void copy(ServiceEntry source, ServiceState to, Plan plan, RegistryWriter writer)
+    private static void copy(
+            ServiceEntry source, ServiceState to, CopyPlan plan, RegistryWriter writer)
             throws IOException {
         if (to.settings().isEmpty()) {
             // creating a service makes it persistent, so an ephemeral one waits for its first copy

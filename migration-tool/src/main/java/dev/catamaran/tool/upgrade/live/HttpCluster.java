@@ -9,7 +9,7 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
 import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Cluster;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A running cluster, reached over HTTP. Used by one thread. */
-public final class HttpCluster implements Cluster, AutoCloseable {
+public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     /** The driver repeats a whole reading, so a single call need not wait long. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.plan.Marks;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class CatalogTest {
 
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private HttpServer server;
-    private Member member;
+    private BridgedServer member;
 
     @BeforeEach
     void start() throws IOException {
@@ -60,7 +60,7 @@ class CatalogTest {
                 });
         server.start();
         member =
-                new Member(
+                new BridgedServer(
                         new ServerAddress(
                                 "http://127.0.0.1:" + server.getAddress().getPort(), "/nacos"),
                         Credentials.NONE);
@@ -116,6 +116,6 @@ class CatalogTest {
                 DETAIL + "s",
                 new Answer(200, "{\"serviceList\":[" + services + "],\"count\":500}"));
 
-        assertThat(member.catalog().list("public", false, new Marks("a", "b"))).hasSize(500);
+        assertThat(member.catalog().list("public", false, new CopyMarks("a", "b"))).hasSize(500);
     }
 }

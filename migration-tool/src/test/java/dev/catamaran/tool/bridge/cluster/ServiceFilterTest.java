@@ -26,6 +26,7 @@ class ServiceFilterTest {
 
     @Test
     void theBridgesOwnServiceIsNeverSelected() {
-        assertThat(new ServiceFilter(List.of(), List.of()).includes(Presence.SERVICE)).isFalse();
+        assertThat(new ServiceFilter(List.of(), List.of()).includes(BridgeRegistration.SERVICE))
+                .isFalse();
     }
 }

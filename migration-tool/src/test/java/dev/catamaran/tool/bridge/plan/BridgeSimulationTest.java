@@ -53,7 +53,7 @@ class BridgeSimulationTest {
                             .filter(InstanceRecord::enabled)
                             .toList();
             for (SimulatedCluster cluster : world.clusters) {
-                assertThat(cluster.served().stream().map(Marks::stripped))
+                assertThat(cluster.served().stream().map(CopyMarks::stripped))
                         .containsExactlyInAnyOrderElementsOf(running);
             }
         }

@@ -25,7 +25,7 @@ final class Simulation {
     static final int NEW = 1;
 
     private static final ServiceKey SERVICE = ServiceKey.of("", "", "orders");
-    private static final Marks MARKS = new Marks("old", "new");
+    private static final CopyMarks MARKS = new CopyMarks("old", "new");
 
     /** An application that is running. */
     static final class Application {
@@ -58,10 +58,12 @@ final class Simulation {
     int writes;
 
     // indexed by the source
-    private final List<Planner> planners =
-            List.of(new Planner(MARKS, true, false), new Planner(MARKS.reversed(), false, false));
+    private final List<CopyPlanner> planners =
+            List.of(
+                    new CopyPlanner(MARKS, true, false),
+                    new CopyPlanner(MARKS.reversed(), false, false));
     private final RemovalHold[] holds = new RemovalHold[2];
-    private final Plan[] plans = new Plan[2];
+    private final CopyPlan[] plans = new CopyPlan[2];
     private final long[] renewAt = new long[2];
     private int addresses;
 
@@ -163,7 +165,7 @@ final class Simulation {
     private void startBridge() {
         for (int side : new int[] {OLD, NEW}) {
             holds[side] = new RemovalHold();
-            plans[side] = Plan.NONE;
+            plans[side] = CopyPlan.NONE;
             renewAt[side] = 0;
         }
     }
@@ -174,15 +176,16 @@ final class Simulation {
             int target = 1 - source;
             Optional<List<InstanceRecord>> from = reads.get(source);
             Optional<List<InstanceRecord>> to = reads.get(target);
-            Plan plan = planners.get(source).plan(from, to, isOnHold(source), plans[source], now);
+            CopyPlan plan =
+                    planners.get(source).plan(from, to, isOnHold(source), plans[source], now);
             plans[source] = plan;
-            for (Write write : plan.writes()) {
+            for (CopyWrite write : plan.writes()) {
                 assertThat(from.isPresent() && to.isPresent())
                         .as("a write follows two good reads")
                         .isTrue();
                 check(write, source, from.orElseThrow(), to.orElseThrow());
                 writes++;
-                if (write.action() == Write.Action.REGISTER) {
+                if (write.action() == CopyWrite.Action.REGISTER) {
                     clusters.get(target).register(write.copy(), false, now);
                 } else {
                     holds[target].withdrawing();
@@ -190,7 +193,7 @@ final class Simulation {
                 }
             }
             if (now >= renewAt[source] && (to.isPresent() || renewAt[source] > 0)) {
-                renewAt[source] = now + Marks.RENEWAL.toMillis();
+                renewAt[source] = now + CopyMarks.RENEWAL.toMillis();
                 plan.kept()
                         .forEach(
                                 copy ->
@@ -211,11 +214,11 @@ final class Simulation {
     }
 
     private void check(
-            Write write, int source, List<InstanceRecord> from, List<InstanceRecord> to) {
+            CopyWrite write, int source, List<InstanceRecord> from, List<InstanceRecord> to) {
         InstanceKey key = write.copy().key();
-        Marks marks = planners.get(source).marks();
+        CopyMarks marks = planners.get(source).marks();
         assertThat(marks.owns(write.copy().metadata())).as("only copies are written").isTrue();
-        if (write.action() == Write.Action.REGISTER) {
+        if (write.action() == CopyWrite.Action.REGISTER) {
             assertThat(from)
                     .as("a copy is never a source")
                     .anyMatch(
@@ -226,9 +229,10 @@ final class Simulation {
                     .as("no live original, foreign copy or edit is overwritten")
                     .allMatch(
                             one ->
-                                    Marks.isOriginal(one)
+                                    CopyMarks.isOriginal(one)
                                             ? !one.healthy()
-                                            : marks.owns(one.metadata()) && !Marks.isEdited(one));
+                                            : marks.owns(one.metadata())
+                                                    && !CopyMarks.isEdited(one));
         }
     }
 

@@ -6,8 +6,8 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.bridge.plan.CopyWrite.Action;
 import dev.catamaran.tool.bridge.plan.Finding.Kind;
-import dev.catamaran.tool.bridge.plan.Write.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The cases that {@link BridgeSimulationTest} does not model. */
-class PlannerTest {
+class CopyPlannerTest {
 
     private static final ServiceKey SERVICE = ServiceKey.of("", "", "orders");
-    private static final Marks MARKS = new Marks("old", "new");
-    private static final Planner TO_NEW = new Planner(MARKS, true, false);
-    private static final Planner TO_OLD = new Planner(MARKS.reversed(), false, false);
+    private static final CopyMarks MARKS = new CopyMarks("old", "new");
+    private static final CopyPlanner TO_NEW = new CopyPlanner(MARKS, true, false);
+    private static final CopyPlanner TO_OLD = new CopyPlanner(MARKS.reversed(), false, false);
     private static final InstanceRecord A = instance("127.0.0.1", "", true, true, Map.of());
     private static final InstanceRecord B = instance("127.0.0.2", "", true, true, Map.of());
     private static final InstanceRecord STORED = instance("127.0.0.3", "", false, true, Map.of());
@@ -62,8 +62,8 @@ class PlannerTest {
                 .containsEntry("sync.instance.tag", "old@@0")
                 .containsEntry("preserved.ip.delete.timeout", "170000")
                 .doesNotContainKey("preserved.heart.beat.interval");
-        assertThat(Marks.isEdited(copy)).isFalse();
-        assertThat(Marks.stripped(MARKS.copyOf(STORED))).isEqualTo(STORED);
+        assertThat(CopyMarks.isEdited(copy)).isFalse();
+        assertThat(CopyMarks.stripped(MARKS.copyOf(STORED))).isEqualTo(STORED);
     }
 
     @Test
@@ -71,7 +71,7 @@ class PlannerTest {
         InstanceRecord copy = MARKS.copyOf(STORED);
 
         assertThat(TO_NEW.settled(List.of(STORED), List.of()).writes())
-                .containsExactly(new Write(Action.REGISTER, copy));
+                .containsExactly(new CopyWrite(Action.REGISTER, copy));
         assertThat(TO_NEW.settled(List.of(STORED.withHealthy(false)), List.of(copy)).writes())
                 .isEmpty();
         assertThat(TO_NEW.settled(List.of(STORED), List.of(STORED.withHealthy(false))).writes())
@@ -87,21 +87,21 @@ class PlannerTest {
         InstanceRecord disabled = instance("127.0.0.3", "", false, false, Map.of());
 
         assertThat(TO_NEW.settled(List.of(disabled), List.of(edited)).writes())
-                .containsExactly(new Write(Action.DISABLE, edited));
+                .containsExactly(new CopyWrite(Action.DISABLE, edited));
     }
 
     @Test
     void aServiceOfTwoKindsIsNamedAndLosesNothing() {
-        Plan across = TO_NEW.settled(List.of(STORED), List.of(A));
-        Plan within = TO_NEW.settled(List.of(STORED, A), List.of(MARKS.copyOf(STORED)));
-        Plan fresh = TO_NEW.settled(List.of(STORED, A), List.of());
+        CopyPlan across = TO_NEW.settled(List.of(STORED), List.of(A));
+        CopyPlan within = TO_NEW.settled(List.of(STORED, A), List.of(MARKS.copyOf(STORED)));
+        CopyPlan fresh = TO_NEW.settled(List.of(STORED, A), List.of());
 
         assertThat(List.of(across, within, fresh))
                 .allMatch(
                         plan -> plan.findings().equals(List.of(new Finding(Kind.MIXED_KINDS, ""))));
         assertThat(across.writes()).isEmpty();
         assertThat(within.writes()).isEmpty();
-        assertThat(fresh.writes()).containsExactly(new Write(Action.REGISTER, MARKS.copyOf(A)));
+        assertThat(fresh.writes()).containsExactly(new CopyWrite(Action.REGISTER, MARKS.copyOf(A)));
     }
 
     @Test
@@ -110,9 +110,9 @@ class PlannerTest {
                 instance("127.0.0.1", "", true, true, Map.of("sourceClusterId", "old"));
 
         assertThat(TO_NEW.settled(List.of(A), List.of(foreign)).writes()).isEmpty();
-        Planner takingOver = new Planner(MARKS, true, true);
+        CopyPlanner takingOver = new CopyPlanner(MARKS, true, true);
         assertThat(takingOver.settled(List.of(A), List.of(foreign)).writes())
-                .containsExactly(new Write(Action.REGISTER, MARKS.copyOf(A)));
+                .containsExactly(new CopyWrite(Action.REGISTER, MARKS.copyOf(A)));
         assertThat(takingOver.settled(List.of(), List.of(foreign)).writes()).isEmpty();
     }
 
@@ -121,9 +121,10 @@ class PlannerTest {
         InstanceRecord other = instance("127.0.0.1", "west", true, true, Map.of());
 
         for (List<InstanceRecord> source : List.of(List.of(A, other), List.of(other, A))) {
-            Plan plan = TO_NEW.settled(source, List.of());
+            CopyPlan plan = TO_NEW.settled(source, List.of());
 
-            assertThat(plan.writes()).containsExactly(new Write(Action.REGISTER, MARKS.copyOf(A)));
+            assertThat(plan.writes())
+                    .containsExactly(new CopyWrite(Action.REGISTER, MARKS.copyOf(A)));
             assertThat(plan.findings())
                     .containsExactly(new Finding(Kind.TWO_CLUSTERS, "127.0.0.1:80"));
         }
@@ -135,17 +136,17 @@ class PlannerTest {
 
         assertThat(TO_NEW.settled(List.of(A), List.of(before)).withdraws()).isFalse();
         assertThat(TO_NEW.settled(List.of(A), List.of(before, MARKS.copyOf(A))).writes())
-                .containsExactly(new Write(Action.WITHDRAW, before));
+                .containsExactly(new CopyWrite(Action.WITHDRAW, before));
     }
 
     @Test
     void aRemovalNeedsTheAgreementOfASecondMember() {
         List<InstanceRecord> copies = List.of(MARKS.copyOf(A), MARKS.copyOf(B));
 
-        Plan plan =
+        CopyPlan plan =
                 TO_NEW.settled(List.of(), copies).confirmedBy(TO_NEW.settled(List.of(A), copies));
 
-        assertThat(plan.writes()).containsExactly(new Write(Action.WITHDRAW, MARKS.copyOf(B)));
+        assertThat(plan.writes()).containsExactly(new CopyWrite(Action.WITHDRAW, MARKS.copyOf(B)));
         assertThat(plan.kept()).containsExactly(MARKS.copyOf(A));
     }
 

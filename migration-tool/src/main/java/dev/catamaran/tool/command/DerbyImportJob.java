@@ -26,7 +26,7 @@ import java.util.SortedMap;
  *
  * @param dryRun whether it stops before the first change, and so never enters the journal
  */
-record DerbyOrder(List<Path> homes, String url, ZoneId zone, boolean allowStale, boolean dryRun)
+record DerbyImportJob(List<Path> homes, String url, ZoneId zone, boolean allowStale, boolean dryRun)
         implements HomeOrder {
 
     static final String VERB = "schema import-derby";
@@ -38,7 +38,7 @@ record DerbyOrder(List<Path> homes, String url, ZoneId zone, boolean allowStale,
         return from.text("url")
                 .map(
                         url ->
-                                new DerbyOrder(
+                                new DerbyImportJob(
                                         from.paths("homes"),
                                         url,
                                         ZoneId.of(from.text("time-zone").orElseThrow()),
@@ -95,7 +95,7 @@ record DerbyOrder(List<Path> homes, String url, ZoneId zone, boolean allowStale,
                 steps.add(COPY);
                 watch.begins(steps, "");
                 begun = true;
-                migration.run(job.plan(), SchemaOrder.progress(job.plan(), watch));
+                migration.run(job.plan(), SchemaApplyJob.progress(job.plan(), watch));
                 copy(job, watch);
                 return done(replies, job, database, "was copied, and read back equal from");
             }

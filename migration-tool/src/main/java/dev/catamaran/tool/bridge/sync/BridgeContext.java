@@ -11,7 +11,7 @@ import java.io.InterruptedIOException;
  *
  * @param limiter paces registrations and removals; renewals are spread by their own schedule
  */
-record Context(ClusterPair pair, Notices notices, RateLimiter<Object> limiter) {
+record BridgeContext(ClusterPair pair, ProblemLog notices, RateLimiter<Object> limiter) {
 
     private static final long ORIGIN = System.nanoTime();
 

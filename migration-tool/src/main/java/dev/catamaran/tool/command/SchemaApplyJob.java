@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The job of {@code schema apply}. */
-record SchemaOrder(
+record SchemaApplyJob(
         DatabaseOptions.Target target, MemberVersion to, boolean create, long lockWaitSeconds)
         implements HomeOrder {
 
@@ -29,7 +29,7 @@ record SchemaOrder(
                 .flatMap(MemberVersion::parse)
                 .map(
                         version ->
-                                new SchemaOrder(
+                                new SchemaApplyJob(
                                         new DatabaseOptions.Target(
                                                 from.text("url"), from.path("home")),
                                         version,

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * that is invalid on purpose: the server checks rights first, so its error tells which it was. That
  * is exact for roles and grants on single tables, which parsing SHOW GRANTS would not be.
  */
-public final class Preflight {
+public final class SchemaPreflight {
 
     private static final String NO_COLUMN = "catamaran_no_such_column";
 
@@ -21,7 +21,7 @@ public final class Preflight {
     private final Connection connection;
     private final Set<String> missing = new TreeSet<>();
 
-    public Preflight(NacosDatabase database, Connection connection) {
+    public SchemaPreflight(NacosDatabase database, Connection connection) {
         this.database = database;
         this.connection = connection;
     }

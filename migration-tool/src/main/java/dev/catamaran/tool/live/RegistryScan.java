@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** One reading of all services of a server, with the cross-checks that show it to be complete. */
-final class Survey {
+final class RegistryScan {
 
     /** More new addresses than this during one reading are a log being replayed. */
     private static final int MAX_NEW_ADDRESSES = 100;
@@ -35,7 +35,7 @@ final class Survey {
     private final Map<ServiceKey, ServiceEntry> entries = new ConcurrentHashMap<>();
     private final Set<ServiceKey> unreadable = ConcurrentHashMap.newKeySet();
 
-    Survey(RegistryReader reader, Gaps gaps, int parallel) {
+    RegistryScan(RegistryReader reader, Gaps gaps, int parallel) {
         this.reader = reader;
         this.gaps = gaps;
         this.parallel = parallel;

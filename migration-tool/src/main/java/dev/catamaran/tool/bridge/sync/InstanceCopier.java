@@ -4,15 +4,15 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.BadReplyException;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.Direction;
 import dev.catamaran.tool.bridge.cluster.InstanceWriter;
 import dev.catamaran.tool.bridge.cluster.ServiceState;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
+import dev.catamaran.tool.bridge.plan.CopyPlan;
+import dev.catamaran.tool.bridge.plan.CopyPlanner;
+import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.bridge.plan.Finding;
-import dev.catamaran.tool.bridge.plan.Marks;
-import dev.catamaran.tool.bridge.plan.Plan;
-import dev.catamaran.tool.bridge.plan.Planner;
-import dev.catamaran.tool.bridge.plan.Write;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Carries out the plans of one service in one direction. Used by one thread at a time. */
-final class Copier {
+final class InstanceCopier {
 
     static final long NEVER = Long.MAX_VALUE;
 
@@ -38,34 +38,34 @@ final class Copier {
     /** How often the same write was sent without the list showing it. */
     private record Attempts(int count, long retryAt) {}
 
-    private final Context context;
+    private final BridgeContext context;
     private final ServiceKey service;
     private final Direction direction;
-    private final Cluster target;
-    private final Leases leases;
-    private final Map<Write, Attempts> attempts = new HashMap<>();
+    private final BridgedCluster target;
+    private final LeaseRenewer leases;
+    private final Map<CopyWrite, Attempts> attempts = new HashMap<>();
     private final Map<InstanceKey, InstanceRecord> edited = new HashMap<>();
-    private volatile Plan plan = Plan.NONE;
+    private volatile CopyPlan plan = CopyPlan.NONE;
     private volatile boolean failing;
     private volatile boolean replicate;
 
-    Copier(Context context, ServiceKey service, Direction direction) {
+    InstanceCopier(BridgeContext context, ServiceKey service, Direction direction) {
         this.context = context;
         this.service = service;
         this.direction = direction;
         this.target = direction.target();
-        this.leases = new Leases(service, target);
+        this.leases = new LeaseRenewer(service, target);
     }
 
     Direction direction() {
         return direction;
     }
 
-    Leases leases() {
+    LeaseRenewer leases() {
         return leases;
     }
 
-    Plan plan() {
+    CopyPlan plan() {
         return plan;
     }
 
@@ -88,13 +88,13 @@ final class Copier {
      * @return when to plan again even if nothing changes
      */
     long replan(Optional<ServiceState> from, Optional<ServiceState> to) {
-        long now = Context.now();
+        long now = BridgeContext.now();
         boolean hold = direction.source().hold().isOn(now);
-        Planner planner = direction.planner();
+        CopyPlanner planner = direction.planner();
         Optional<List<InstanceRecord>> present = to.map(ServiceState::instances);
-        Plan first = planner.plan(from.map(ServiceState::instances), present, hold, plan, now);
-        Plan previous = plan;
-        Plan next = first;
+        CopyPlan first = planner.plan(from.map(ServiceState::instances), present, hold, plan, now);
+        CopyPlan previous = plan;
+        CopyPlan next = first;
         if (first.withdraws()) {
             Optional<ServiceState> second = direction.source().readElsewhere(service);
             if (second.isPresent()) {
@@ -121,8 +121,8 @@ final class Copier {
             return now + 2 * SETTLE_MILLIS;
         }
         long confirmAt =
-                next.emptySince().orElse(-Planner.EMPTY_CONFIRMATION_MILLIS)
-                        + Planner.EMPTY_CONFIRMATION_MILLIS;
+                next.emptySince().orElse(-CopyPlanner.EMPTY_CONFIRMATION_MILLIS)
+                        + CopyPlanner.EMPTY_CONFIRMATION_MILLIS;
         return confirmAt > now ? confirmAt : NEVER;
     }
 
@@ -143,17 +143,17 @@ final class Copier {
                 ServiceSettings.copy(context, from, to, plan);
             }
             boolean wrote = false;
-            for (Write write : plan.writes()) {
+            for (CopyWrite write : plan.writes()) {
                 Attempts before = attempts.getOrDefault(write, new Attempts(0, 0));
-                if (Context.now() < before.retryAt()) {
+                if (BridgeContext.now() < before.retryAt()) {
                     next = Math.min(next, before.retryAt());
-                } else if (!wrote || Context.now() - readAt <= MAX_READ_AGE_MILLIS) {
+                } else if (!wrote || BridgeContext.now() - readAt <= MAX_READ_AGE_MILLIS) {
                     if (send(writer, write, before.count() + 1)
-                            && write.action() == Write.Action.REGISTER) {
+                            && write.action() == CopyWrite.Action.REGISTER) {
                         leased.add(write.copy());
                     }
                     wrote = true;
-                    next = Context.now();
+                    next = BridgeContext.now();
                 }
             }
             if (replicate && !wrote) {
@@ -164,19 +164,19 @@ final class Copier {
         } catch (IOException e) {
             failing = true;
             context.notices().failed(target, service, "is not copied", e);
-            return Context.now() + 3 * SETTLE_MILLIS;
+            return BridgeContext.now() + 3 * SETTLE_MILLIS;
         } finally {
             leases.set(leased);
         }
     }
 
-    private boolean send(InstanceWriter writer, Write write, int count) throws IOException {
+    private boolean send(InstanceWriter writer, CopyWrite write, int count) throws IOException {
         context.awaitWritePermit();
         long backoff = Math.min(MAX_BACKOFF_MILLIS, SETTLE_MILLIS << Math.min(count - 1, 6));
         String address = write.copy().key().address();
         boolean done = true;
         try {
-            if (write.action() == Write.Action.WITHDRAW && count == 1) {
+            if (write.action() == CopyWrite.Action.WITHDRAW && count == 1) {
                 target.hold().withdrawing();
             }
             writer.apply(write);
@@ -188,7 +188,7 @@ final class Copier {
                 context.notices().failed(target, service, "is not up to date at " + address, e);
             }
         }
-        attempts.put(write, new Attempts(count, Context.now() + backoff));
+        attempts.put(write, new Attempts(count, BridgeContext.now() + backoff));
         if (done && count == ATTEMPTS_UNTIL_NOTICE) {
             failing = true;
             context.notices()
@@ -213,7 +213,7 @@ final class Copier {
         Map<InstanceKey, InstanceRecord> current = new HashMap<>();
         for (InstanceRecord copy : plan.kept()) {
             InstanceRecord before = edited.get(copy.key());
-            boolean isEdited = Marks.isEdited(copy);
+            boolean isEdited = CopyMarks.isEdited(copy);
             if (isEdited ? !copy.equals(before) : before != null) {
                 writer.removeMarksFromEdit(copy);
             }

@@ -15,35 +15,35 @@ import java.util.Set;
  * @param held how many of those stay only because removals are on hold
  * @param emptySince when the source was first seen without any original, while copies remain
  */
-public record Plan(
-        List<Write> writes,
+public record CopyPlan(
+        List<CopyWrite> writes,
         List<InstanceRecord> kept,
         List<Finding> findings,
         int held,
         OptionalLong emptySince) {
 
-    public static final Plan NONE = keeping(List.of());
+    public static final CopyPlan NONE = keeping(List.of());
 
-    static Plan keeping(List<InstanceRecord> copies) {
-        return new Plan(List.of(), copies, List.of(), 0, OptionalLong.empty());
+    static CopyPlan keeping(List<InstanceRecord> copies) {
+        return new CopyPlan(List.of(), copies, List.of(), 0, OptionalLong.empty());
     }
 
     public boolean withdraws() {
-        return writes.stream().anyMatch(write -> write.action() == Write.Action.WITHDRAW);
+        return writes.stream().anyMatch(write -> write.action() == CopyWrite.Action.WITHDRAW);
     }
 
     /** This plan without the withdrawals that a plan from another member's list does not have. */
-    public Plan confirmedBy(Plan other) {
-        List<Write> agreed = new ArrayList<>();
+    public CopyPlan confirmedBy(CopyPlan other) {
+        List<CopyWrite> agreed = new ArrayList<>();
         List<InstanceRecord> staying = new ArrayList<>(kept);
-        Set<Write> others = new HashSet<>(other.writes);
-        for (Write write : writes) {
-            if (write.action() != Write.Action.WITHDRAW || others.contains(write)) {
+        Set<CopyWrite> others = new HashSet<>(other.writes);
+        for (CopyWrite write : writes) {
+            if (write.action() != CopyWrite.Action.WITHDRAW || others.contains(write)) {
                 agreed.add(write);
             } else {
                 staying.add(write.copy());
             }
         }
-        return new Plan(List.copyOf(agreed), List.copyOf(staying), findings, held, emptySince);
+        return new CopyPlan(List.copyOf(agreed), List.copyOf(staying), findings, held, emptySince);
     }
 }

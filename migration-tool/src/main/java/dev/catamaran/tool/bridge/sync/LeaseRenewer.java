@@ -3,9 +3,9 @@ package dev.catamaran.tool.bridge.sync;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.BadReplyException;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.InstanceWriter;
-import dev.catamaran.tool.bridge.plan.Marks;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -14,17 +14,17 @@ import java.util.List;
  * Renews the ephemeral copies of one service in one cluster. It reads nothing and has threads of
  * its own, so that neither a source that hangs nor a backlog of writes lets a copy expire.
  */
-final class Leases {
+final class LeaseRenewer {
 
     private static final long RETRY_MILLIS = 5_000;
 
     private final ServiceKey service;
-    private final Cluster cluster;
+    private final BridgedCluster cluster;
     private volatile List<InstanceRecord> copies = List.of();
     private volatile long dueAt = Long.MAX_VALUE;
     private boolean adopted;
 
-    Leases(ServiceKey service, Cluster cluster) {
+    LeaseRenewer(ServiceKey service, BridgedCluster cluster) {
         this.service = service;
         this.cluster = cluster;
     }
@@ -52,8 +52,8 @@ final class Leases {
      *
      * @return false if the cluster has lost one
      */
-    boolean renew(Notices notices) {
-        long start = Context.now();
+    boolean renew(ProblemLog notices) {
+        long start = BridgeContext.now();
         long next = start + RETRY_MILLIS;
         boolean allThere = true;
         try {
@@ -85,7 +85,7 @@ final class Leases {
 
     /** Each service has a fixed turn in the period, which spreads the renewals evenly. */
     private long nextTurn(long now) {
-        long period = Marks.RENEWAL.toMillis();
+        long period = CopyMarks.RENEWAL.toMillis();
         return now + period - Math.floorMod(now + service.hashCode() * 2_654_435_761L, period);
     }
 }

@@ -18,24 +18,28 @@ import java.util.concurrent.ConcurrentHashMap;
  * The old or the new cluster. All calls go to one member until it fails, so that a change seen in a
  * listing is also in the read that follows.
  */
-public final class Cluster implements AutoCloseable {
+public final class BridgedCluster implements AutoCloseable {
 
     private static final long AVOID_FAILED_NANOS = SECONDS.toNanos(30);
 
     private final String side;
-    private final List<Member> members;
+    private final List<BridgedServer> members;
     private final RemovalHold hold = new RemovalHold();
-    private final Map<Member, Long> failedAt = new ConcurrentHashMap<>();
-    private volatile Member current;
+    private final Map<BridgedServer, Long> failedAt = new ConcurrentHashMap<>();
+    private volatile BridgedServer current;
 
     /**
      * Connects to nobody yet.
      *
      * @param side {@code old} or {@code new}, as in the names of the options
      */
-    public Cluster(String side, List<ServerAddress> addresses, Credentials credentials) {
+    public BridgedCluster(String side, List<ServerAddress> addresses, Credentials credentials) {
         this.side = side;
-        members = addresses.stream().distinct().map(one -> new Member(one, credentials)).toList();
+        members =
+                addresses.stream()
+                        .distinct()
+                        .map(one -> new BridgedServer(one, credentials))
+                        .toList();
         current = members.get(0);
     }
 
@@ -43,11 +47,11 @@ public final class Cluster implements AutoCloseable {
         return side;
     }
 
-    public List<Member> members() {
+    public List<BridgedServer> members() {
         return members;
     }
 
-    public Member member() {
+    public BridgedServer member() {
         return current;
     }
 
@@ -56,7 +60,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Turns to the next member, unless another thread already has. */
-    public synchronized void failOver(Member failed) {
+    public synchronized void failOver(BridgedServer failed) {
         failedAt.put(failed, System.nanoTime());
         if (failed.equals(current)) {
             current = members.get((members.indexOf(failed) + 1) % members.size());
@@ -66,7 +70,7 @@ public final class Cluster implements AutoCloseable {
     /** Makes a member that answers the current one. */
     public void connect() throws IOException {
         for (int left = members.size(); ; left--) {
-            Member member = current;
+            BridgedServer member = current;
             try {
                 member.kind();
                 return;
@@ -81,7 +85,7 @@ public final class Cluster implements AutoCloseable {
 
     /** A service as another member has it; empty if no other member answers. */
     public Optional<ServiceState> readElsewhere(ServiceKey key) {
-        for (Member member : members) {
+        for (BridgedServer member : members) {
             Long failed = failedAt.get(member);
             if (member.equals(current)
                     || (failed != null && System.nanoTime() - failed < AVOID_FAILED_NANOS)) {
@@ -98,7 +102,7 @@ public final class Cluster implements AutoCloseable {
 
     /** How many naming calls were sent to all members. */
     public long calls() {
-        return members.stream().mapToLong(Member::calls).sum();
+        return members.stream().mapToLong(BridgedServer::calls).sum();
     }
 
     /** What went wrong with a call to this cluster, and what to do. */
@@ -118,6 +122,6 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(Member::close);
+        members.forEach(BridgedServer::close);
     }
 }

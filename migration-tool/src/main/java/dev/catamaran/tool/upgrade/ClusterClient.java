@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The servers as the driver reaches them. No call waits for a server: the driver repeats them. */
-public interface Cluster {
+public interface ClusterClient {
 
     /** Asks a node what it is and whether it is ready; a failure is one of its problems. */
     NodeState node(String address);

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param refusal why nothing may be written, and what to do
  * @param warnings what an operator should know and what stops nothing
  */
-record Preflight(
+record MigrationPreflight(
         MigrationPlanner planner,
         MigrationPlan plan,
         Conflicts conflicts,
@@ -46,7 +46,7 @@ record Preflight(
      *
      * @param begun services that an interrupted run of this job has not finished
      */
-    static Preflight of(
+    static MigrationPreflight of(
             MigrationSettings settings, Loaded.Records source, Target target, Set<String> begun) {
         RegistryTable found = target.reading().table();
         TargetRules rules = new TargetRules(target.kind(), target.limits(), found);
@@ -95,7 +95,7 @@ record Preflight(
                             target.kind(), settings, rest, holdable.leftBehind(), lost);
             plan = planner.plan(found, false);
         }
-        return new Preflight(
+        return new MigrationPreflight(
                 planner,
                 plan,
                 conflicts,

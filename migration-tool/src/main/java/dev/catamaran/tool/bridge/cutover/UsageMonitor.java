@@ -4,16 +4,16 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.bridge.cluster.BridgedServer;
 import dev.catamaran.tool.bridge.cluster.Catalog;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
-import dev.catamaran.tool.bridge.cluster.Member;
 import dev.catamaran.tool.bridge.cluster.ServiceFilter;
 import dev.catamaran.tool.bridge.cutover.Report.Usage;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
+import dev.catamaran.tool.bridge.plan.CopyPlan;
+import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.bridge.plan.Finding;
-import dev.catamaran.tool.bridge.plan.Marks;
-import dev.catamaran.tool.bridge.plan.Plan;
-import dev.catamaran.tool.bridge.plan.Write;
 import dev.catamaran.tool.config.ConfigKey;
 import dev.catamaran.tool.live.Progress;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * Watches who uses the old cluster, and writes nothing. It samples repeatedly, because Nacos 1.x
  * knows a subscriber only for 10 s after its last query.
  */
-public final class Observation {
+public final class UsageMonitor {
 
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
@@ -43,7 +43,7 @@ public final class Observation {
     private final Set<String> blockers = new TreeSet<>();
     private final Set<String> notes = new TreeSet<>();
 
-    private Observation(ClusterPair pair, Progress progress) {
+    private UsageMonitor(ClusterPair pair, Progress progress) {
         this.pair = pair;
         this.progress = progress;
     }
@@ -62,7 +62,7 @@ public final class Observation {
             Progress progress,
             Consumer<String> status)
             throws InterruptedException {
-        Observation observation = new Observation(pair, progress);
+        UsageMonitor observation = new UsageMonitor(pair, progress);
         String from = now();
         long start = System.nanoTime();
         long toldMinutes = -1;
@@ -100,26 +100,27 @@ public final class Observation {
     }
 
     private void sample() throws InterruptedException {
-        Survey survey = Survey.of(pair, progress);
+        PairSnapshot survey = PairSnapshot.of(pair, progress);
         blockers.addAll(survey.unread());
         notes.clear();
         survey.services().forEach(this::inspect);
-        List<ServiceKey> keys = survey.services().stream().map(Survey.Service::key).toList();
+        List<ServiceKey> keys = survey.services().stream().map(PairSnapshot.Service::key).toList();
         blockers.addAll(
-                Survey.forEach("reading subscribers", keys, progress, this::findSubscribers));
+                PairSnapshot.forEach("reading subscribers", keys, progress, this::findSubscribers));
         try {
             checkEveryMemberIsNamed();
             blockers.addAll(
-                    Survey.forEach("reading listeners", configs(), progress, this::findListeners));
+                    PairSnapshot.forEach(
+                            "reading listeners", configs(), progress, this::findListeners));
         } catch (IOException e) {
             blockers.add(pair.older().explain(e));
         }
     }
 
-    private void inspect(Survey.Service service) {
-        Plan toNew = service.plan(pair, pair.toNew());
+    private void inspect(PairSnapshot.Service service) {
+        CopyPlan toNew = service.plan(pair, pair.toNew());
         for (InstanceRecord instance : service.older()) {
-            if (!Marks.isOriginal(instance)) {
+            if (!CopyMarks.isOriginal(instance)) {
                 continue;
             }
             String address = instance.key().address();
@@ -134,9 +135,10 @@ public final class Observation {
             }
         }
         for (Direction direction : pair.directions()) {
-            Plan plan = service.plan(pair, direction);
-            for (Write write : plan.writes()) {
-                String problem = write.action() == Write.Action.WITHDRAW ? "a stale" : "no current";
+            CopyPlan plan = service.plan(pair, direction);
+            for (CopyWrite write : plan.writes()) {
+                String problem =
+                        write.action() == CopyWrite.Action.WITHDRAW ? "a stale" : "no current";
                 (write.copy().ephemeral() ? notes : blockers)
                         .add(
                                 "%s %s has %s copy in %s. Check that the bridge runs, and read its log"
@@ -155,7 +157,7 @@ public final class Observation {
     /** Whether this instance of the new cluster is at the address, and stays after the finish. */
     private static boolean survives(InstanceRecord there, String address) {
         return there.key().address().equals(address)
-                && (!there.ephemeral() || Marks.isOriginal(there));
+                && (!there.ephemeral() || CopyMarks.isOriginal(there));
     }
 
     /** A weight or a switch that an operator set does not move with the application. */
@@ -174,7 +176,7 @@ public final class Observation {
     }
 
     private void findSubscribers(ServiceKey key) throws IOException {
-        for (Member member : pair.older().members()) {
+        for (BridgedServer member : pair.older().members()) {
             for (Catalog.Subscriber subscriber : member.catalog().subscribers(key)) {
                 if (pair.filter().includes(subscriber.service())) {
                     saw(
@@ -201,7 +203,7 @@ public final class Observation {
     }
 
     private List<ConfigKey> configs() throws IOException {
-        Member member = pair.older().member();
+        BridgedServer member = pair.older().member();
         List<ConfigKey> keys = new ArrayList<>();
         if (member.servesConfigs()) {
             Set<String> ids = new TreeSet<>(pair.namespaces());

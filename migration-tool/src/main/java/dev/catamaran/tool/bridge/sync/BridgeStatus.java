@@ -6,7 +6,8 @@ package dev.catamaran.tool.bridge.sync;
  * @param active whether this bridge writes; a standby counts no copies
  * @param problems services that are not bridged as they are
  */
-public record Status(boolean active, int services, int problems, Side oldCluster, Side newCluster) {
+public record BridgeStatus(
+        boolean active, int services, int problems, Side oldCluster, Side newCluster) {
 
     /**
      * One cluster.

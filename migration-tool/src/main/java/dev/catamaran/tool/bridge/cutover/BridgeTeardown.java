@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.bridge.cluster.BridgeRegistration;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
 import dev.catamaran.tool.bridge.cluster.InstanceWriter;
-import dev.catamaran.tool.bridge.cluster.Presence;
-import dev.catamaran.tool.bridge.plan.Marks;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.bridge.sync.ConfigCopier;
 import dev.catamaran.tool.live.Progress;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param withdrawn ephemeral copies removed
  * @param problems what is left to do; empty if the bridging has ended
  */
-public record Finish(int unmarked, int withdrawn, List<String> problems) {
+public record BridgeTeardown(int unmarked, int withdrawn, List<String> problems) {
 
     /** Longer than a killed bridge's registration stays healthy. */
     private static final int STOP_ROUNDS = 30;
@@ -36,12 +36,12 @@ public record Finish(int unmarked, int withdrawn, List<String> problems) {
     private static final int CLEAN_ROUNDS = 4;
 
     /** The caller has checked that nobody uses the old cluster. */
-    public static Finish run(ClusterPair pair, Progress progress)
+    public static BridgeTeardown run(ClusterPair pair, Progress progress)
             throws IOException, InterruptedException {
-        Presence presence = new Presence(pair, Presence.Role.FINISH);
+        BridgeRegistration presence = new BridgeRegistration(pair, BridgeRegistration.Role.FINISH);
         try {
             if (!stopBridges(pair, presence)) {
-                return new Finish(
+                return new BridgeTeardown(
                         0, 0, List.of("a bridge still runs. Stop it, and run this again"));
             }
             return clean(pair, progress);
@@ -51,7 +51,7 @@ public record Finish(int unmarked, int withdrawn, List<String> problems) {
         }
     }
 
-    private static boolean stopBridges(ClusterPair pair, Presence presence)
+    private static boolean stopBridges(ClusterPair pair, BridgeRegistration presence)
             throws IOException, InterruptedException {
         for (int round = 0; round < STOP_ROUNDS; round++) {
             if (presence.exchange(pair.older()).bridges()
@@ -59,18 +59,18 @@ public record Finish(int unmarked, int withdrawn, List<String> problems) {
                     == 0) {
                 return true;
             }
-            Observation.pause(Duration.ofSeconds(1));
+            UsageMonitor.pause(Duration.ofSeconds(1));
         }
         return false;
     }
 
     /** Reads again after each round of writes, until no copy is left. */
-    private static Finish clean(ClusterPair pair, Progress progress)
+    private static BridgeTeardown clean(ClusterPair pair, Progress progress)
             throws IOException, InterruptedException {
         Set<InstanceKey> unmarked = ConcurrentHashMap.newKeySet();
         Set<InstanceKey> withdrawn = ConcurrentHashMap.newKeySet();
         for (int round = 0; ; round++) {
-            Survey survey = Survey.of(pair, progress);
+            PairSnapshot survey = PairSnapshot.of(pair, progress);
             List<String> problems = new ArrayList<>(survey.unread());
             boolean found = false;
             for (Direction direction : pair.directions()) {
@@ -78,7 +78,7 @@ public record Finish(int unmarked, int withdrawn, List<String> problems) {
                 found |= !copies.isEmpty();
                 InstanceWriter writer = direction.target().member().writer();
                 problems.addAll(
-                        Survey.forEach(
+                        PairSnapshot.forEach(
                                 "removing marks and copies",
                                 copies.keySet(),
                                 progress,
@@ -94,17 +94,17 @@ public record Finish(int unmarked, int withdrawn, List<String> problems) {
                 } else {
                     ConfigCopier.forget(pair);
                 }
-                return new Finish(unmarked.size(), withdrawn.size(), problems);
+                return new BridgeTeardown(unmarked.size(), withdrawn.size(), problems);
             }
             // lists show a write only after a moment
-            Observation.pause(Duration.ofSeconds(2));
+            UsageMonitor.pause(Duration.ofSeconds(2));
         }
     }
 
     private static Map<InstanceKey, InstanceRecord> copies(
-            ClusterPair pair, Survey survey, Direction direction) {
+            ClusterPair pair, PairSnapshot survey, Direction direction) {
         Map<InstanceKey, InstanceRecord> copies = new TreeMap<>();
-        for (Survey.Service service : survey.services()) {
+        for (PairSnapshot.Service service : survey.services()) {
             for (InstanceRecord one :
                     direction.equals(pair.toNew()) ? service.newer() : service.older()) {
                 if (direction.planner().marks().owns(one.metadata())) {
@@ -116,13 +116,13 @@ public record Finish(int unmarked, int withdrawn, List<String> problems) {
     }
 
     private static void release(InstanceWriter writer, InstanceRecord copy) throws IOException {
-        if (Marks.isEdited(copy)) {
+        if (CopyMarks.isEdited(copy)) {
             writer.removeMarksFromEdit(copy);
         }
         if (copy.ephemeral()) {
             writer.deregister(copy);
         } else {
-            writer.register(Marks.stripped(copy));
+            writer.register(CopyMarks.stripped(copy));
         }
     }
 }

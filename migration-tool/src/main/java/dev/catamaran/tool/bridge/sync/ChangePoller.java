@@ -2,12 +2,12 @@ package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.BadReplyException;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
+import dev.catamaran.tool.bridge.cluster.BridgedServer;
 import dev.catamaran.tool.bridge.cluster.Catalog;
 import dev.catamaran.tool.bridge.cluster.Catalog.Summary;
-import dev.catamaran.tool.bridge.cluster.Cluster;
 import dev.catamaran.tool.bridge.cluster.Direction;
-import dev.catamaran.tool.bridge.cluster.Member;
-import dev.catamaran.tool.bridge.plan.Marks;
+import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.live.Generation;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerKind;
@@ -27,16 +27,16 @@ import java.util.stream.Stream;
  * only a small share of a server's time. Polling needs no route from the servers to the bridge, and
  * its calls do not grow with each service as those of a subscription do.
  */
-final class Watcher {
+final class ChangePoller {
 
     private static final long POLL_MILLIS = 1_000;
     private static final long MAX_SWEEP_PAUSE_MILLIS = 30_000;
     private static final int SWEEP_PAUSE_PER_DURATION = 8;
     private static final long REFUSED_RETRY_MILLIS = 10_000;
 
-    private final Context context;
-    private final Cluster cluster;
-    private final Marks incoming;
+    private final BridgeContext context;
+    private final BridgedCluster cluster;
+    private final CopyMarks incoming;
     private final Consumer<ServiceKey> changed;
     private final Map<String, Map<ServiceKey, Summary>> listings = new HashMap<>();
     private final Map<String, Long> retryAt = new HashMap<>();
@@ -47,14 +47,14 @@ final class Watcher {
     private volatile Set<String> members = Set.of();
 
     /** Watches the target of a direction. */
-    Watcher(Context context, Direction into, Consumer<ServiceKey> changed) {
+    ChangePoller(BridgeContext context, Direction into, Consumer<ServiceKey> changed) {
         this.context = context;
         this.cluster = into.target();
         this.incoming = into.planner().marks();
         this.changed = changed;
     }
 
-    Cluster cluster() {
+    BridgedCluster cluster() {
         return cluster;
     }
 
@@ -75,7 +75,7 @@ final class Watcher {
             distroOf1x = kind.generation() == Generation.V1X;
             Set<String> now = cluster.member().catalog().members();
             if (!now.isEmpty() && !members.isEmpty() && !now.equals(members)) {
-                cluster.hold().disturbed(Context.now());
+                cluster.hold().disturbed(BridgeContext.now());
             }
             members = now.isEmpty() ? members : now;
             context.pair().discover(cluster);
@@ -93,10 +93,10 @@ final class Watcher {
     }
 
     void pollIfDue() {
-        if (Context.now() < pollAt) {
+        if (BridgeContext.now() < pollAt) {
             return;
         }
-        Member member = cluster.member();
+        BridgedServer member = cluster.member();
         boolean wasAnswering = cluster.hold().isAnswering();
         try {
             poll();
@@ -108,27 +108,28 @@ final class Watcher {
             cluster.failOver(member);
             context.notices().once(cluster.explain(e) + ". Copies of its instances stay", cluster);
             pollAt =
-                    Context.now()
+                    BridgeContext.now()
                             + (e instanceof RefusedException ? REFUSED_RETRY_MILLIS : POLL_MILLIS);
         }
     }
 
     /** Lists every namespace once, and reports the services that differ from the last listing. */
     void poll() throws IOException {
-        long start = Context.now();
+        long start = BridgeContext.now();
         boolean sweep = start >= sweepAt;
         Set<ServiceKey> different = new HashSet<>();
         try {
             listAll(sweep, different);
             // before any service is planned, so that a sudden drop removes nothing
-            cluster.hold().counted(summaries().mapToLong(Summary::instances).sum(), Context.now());
+            cluster.hold()
+                    .counted(summaries().mapToLong(Summary::instances).sum(), BridgeContext.now());
         } catch (IOException e) {
             cluster.hold().failed();
             throw e;
         } finally {
             different.stream().filter(context.pair().filter()::includes).forEach(changed);
         }
-        long end = Context.now();
+        long end = BridgeContext.now();
         long took = end - start;
         pollAt = start + Math.max(POLL_MILLIS, sweep ? 0 : 2 * took);
         if (sweep) {
@@ -151,7 +152,7 @@ final class Watcher {
         Map<String, BadReplyException> refused = new TreeMap<>();
         boolean listed = namespaces.isEmpty();
         for (String namespace : namespaces) {
-            if (Context.now() < retryAt.getOrDefault(namespace, 0L)) {
+            if (BridgeContext.now() < retryAt.getOrDefault(namespace, 0L)) {
                 continue;
             }
             try {
@@ -167,7 +168,7 @@ final class Watcher {
         }
         refused.forEach(
                 (namespace, failure) -> {
-                    retryAt.put(namespace, Context.now() + REFUSED_RETRY_MILLIS);
+                    retryAt.put(namespace, BridgeContext.now() + REFUSED_RETRY_MILLIS);
                     context.notices()
                             .refused(cluster, "namespace " + namespace, "is not listed", failure);
                 });

@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * A bridge's own ephemeral registration in both clusters. Bridges elect the one that writes by it,
  * and {@code bridge finish} asks them to stop by registering one too.
  */
-public final class Presence {
+public final class BridgeRegistration {
 
     /** Never bridged. */
     static final ServiceKey SERVICE = ServiceKey.of("", "", "catamaran-bridge");
@@ -41,7 +41,7 @@ public final class Presence {
 
     private final InstanceRecord own;
 
-    public Presence(ClusterPair pair, Role role) {
+    public BridgeRegistration(ClusterPair pair, Role role) {
         // only a key: nothing connects to an ephemeral instance's address
         ThreadLocalRandom random = ThreadLocalRandom.current();
         String ip = "127.0.%d.%d".formatted(random.nextInt(1, 255), random.nextInt(1, 255));
@@ -72,7 +72,7 @@ public final class Presence {
     }
 
     /** Renews the registration in a cluster and reads the others there. */
-    public Peers exchange(Cluster cluster) throws IOException {
+    public Peers exchange(BridgedCluster cluster) throws IOException {
         InstanceWriter writer = cluster.member().writer();
         if (!writer.renew(own)) {
             writer.register(own);
@@ -103,7 +103,7 @@ public final class Presence {
     }
 
     /** Deregisters, so that a standby need not wait for the registration to expire. */
-    public void leave(Cluster cluster) {
+    public void leave(BridgedCluster cluster) {
         try {
             cluster.member().writer().deregister(own);
         } catch (IOException unreachable) {

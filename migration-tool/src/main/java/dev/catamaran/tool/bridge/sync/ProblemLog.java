@@ -1,7 +1,7 @@
 package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.tool.bridge.cluster.BadReplyException;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Tells the operator of each problem once, however often it recurs. */
-final class Notices {
+final class ProblemLog {
 
     private final Consumer<String> sink;
     private final Set<List<Object>> told = ConcurrentHashMap.newKeySet();
     private final Set<Object> suspected = ConcurrentHashMap.newKeySet();
 
-    Notices(Consumer<String> sink) {
+    ProblemLog(Consumer<String> sink) {
         this.sink = sink;
     }
 
@@ -48,7 +48,7 @@ final class Notices {
      *
      * @param what the consequence, such as "is not copied"
      */
-    void failed(Cluster cluster, Object subject, String what, IOException failure) {
+    void failed(BridgedCluster cluster, Object subject, String what, IOException failure) {
         if (failure instanceof BadReplyException reply && cluster.hold().isAnswering()) {
             refused(cluster, subject, what, reply);
         } else {
@@ -57,7 +57,7 @@ final class Notices {
     }
 
     /** Tells of a request that a working cluster refused. */
-    void refused(Cluster cluster, Object subject, String what, BadReplyException failure) {
+    void refused(BridgedCluster cluster, Object subject, String what, BadReplyException failure) {
         once(
                 "%s %s: in %s, %s. %s. The bridge keeps trying, and removes nothing because of this"
                         .formatted(subject, what, cluster, failure.getMessage(), remedy(failure)),

@@ -3,10 +3,10 @@ package dev.catamaran.tool.bridge.cutover;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.BadReplyException;
-import dev.catamaran.tool.bridge.cluster.Cluster;
+import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
-import dev.catamaran.tool.bridge.plan.Plan;
+import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.live.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * @param unread what could not be read, and why
  */
-record Survey(List<Service> services, List<String> unread) {
+record PairSnapshot(List<Service> services, List<String> unread) {
 
     private static final int THREADS = 16;
 
@@ -38,7 +38,7 @@ record Survey(List<Service> services, List<String> unread) {
     record Service(ServiceKey key, List<InstanceRecord> older, List<InstanceRecord> newer) {
 
         /** What a running bridge would do in this direction. */
-        Plan plan(ClusterPair pair, Direction direction) {
+        CopyPlan plan(ClusterPair pair, Direction direction) {
             return direction.equals(pair.toNew())
                     ? direction.planner().settled(older, newer)
                     : direction.planner().settled(newer, older);
@@ -50,7 +50,7 @@ record Survey(List<Service> services, List<String> unread) {
         void run(T item) throws IOException;
     }
 
-    static Survey of(ClusterPair pair, Progress progress) throws InterruptedException {
+    static PairSnapshot of(ClusterPair pair, Progress progress) throws InterruptedException {
         List<String> unread = new ArrayList<>();
         for (Direction direction : pair.directions()) {
             try {
@@ -61,7 +61,7 @@ record Survey(List<Service> services, List<String> unread) {
         }
         SortedSet<ServiceKey> keys = new TreeSet<>();
         for (Direction direction : pair.directions()) {
-            Cluster cluster = direction.target();
+            BridgedCluster cluster = direction.target();
             for (String namespace : pair.namespaces()) {
                 try {
                     keys.addAll(
@@ -88,10 +88,11 @@ record Survey(List<Service> services, List<String> unread) {
                                                 key,
                                                 read(pair.older(), key),
                                                 read(pair.newer(), key)))));
-        return new Survey(List.copyOf(new TreeMap<>(services).values()), List.copyOf(unread));
+        return new PairSnapshot(List.copyOf(new TreeMap<>(services).values()), List.copyOf(unread));
     }
 
-    private static List<InstanceRecord> read(Cluster cluster, ServiceKey key) throws IOException {
+    private static List<InstanceRecord> read(BridgedCluster cluster, ServiceKey key)
+            throws IOException {
         try {
             return cluster.member().catalog().read(key).instances();
         } catch (BadReplyException e) {

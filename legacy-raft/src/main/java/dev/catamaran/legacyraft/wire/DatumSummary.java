@@ -19,16 +19,16 @@ import java.util.Optional;
  *
  * @param hash of the value
  */
-public record Summary(String key, long timestamp, Position position, String hash) {
+public record DatumSummary(String key, long timestamp, Position position, String hash) {
     private static final int FIELDS = 5;
     private static final int HASH_BYTES = 16;
 
-    public static Summary of(Datum datum) {
+    public static DatumSummary of(Datum datum) {
         try {
             byte[] hash =
                     MessageDigest.getInstance("SHA-256")
                             .digest(datum.value().getBytes(StandardCharsets.UTF_8));
-            return new Summary(
+            return new DatumSummary(
                     datum.key(),
                     datum.timestamp(),
                     datum.position(),
@@ -51,9 +51,9 @@ public record Summary(String key, long timestamp, Position position, String hash
     }
 
     /** A line with their number, so that a text that is cut off is refused; then one line each. */
-    public static String encode(Collection<Summary> summaries) {
+    public static String encode(Collection<DatumSummary> summaries) {
         StringBuilder text = new StringBuilder().append(summaries.size()).append('\n');
-        for (Summary one : summaries) {
+        for (DatumSummary one : summaries) {
             text.append(one.timestamp)
                     .append(' ')
                     .append(one.position.ballot())
@@ -69,8 +69,8 @@ public record Summary(String key, long timestamp, Position position, String hash
     }
 
     /** The summaries by key. */
-    public static Decoded<Map<String, Summary>> decode(String text) {
-        Map<String, Summary> summaries = new HashMap<>();
+    public static Decoded<Map<String, DatumSummary>> decode(String text) {
+        Map<String, DatumSummary> summaries = new HashMap<>();
         List<String> lines = text.lines().toList();
         if (!text.endsWith("\n") || !lines.get(0).equals(Integer.toString(lines.size() - 1))) {
             return Decoded.refused("are not as many as the first line says", "summaries");
@@ -83,7 +83,7 @@ public record Summary(String key, long timestamp, Position position, String hash
             try {
                 summaries.put(
                         fields[4],
-                        new Summary(
+                        new DatumSummary(
                                 fields[4],
                                 Long.parseLong(fields[0]),
                                 new Position(Long.parseLong(fields[1]), Long.parseLong(fields[2])),

@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
  * The metadata that identifies the copies of one direction. It is the bridge's only durable state.
  * The first four keys are those of nacos-sync, so that neither tool copies the other's copies.
  */
-public record Marks(String sourceId, String targetId) {
+public record CopyMarks(String sourceId, String targetId) {
 
     /** How long a copy lives without renewal. Nacos 2.x drops any HTTP client after 180 s. */
     public static final Duration LEASE = Duration.ofSeconds(170);
@@ -40,8 +40,8 @@ public record Marks(String sourceId, String targetId) {
     private static final double MIN_WEIGHT = 0.01;
 
     /** The marks of the opposite direction. */
-    public Marks reversed() {
-        return new Marks(targetId, sourceId);
+    public CopyMarks reversed() {
+        return new CopyMarks(targetId, sourceId);
     }
 
     /** Whether an application registered the instance, and not a bridge or nacos-sync. */

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a migration finds out before its first write, and the meaning that it carries. */
 @Tag("slow")
-class PreflightTest {
+class MigrationPreflightTest {
 
     private static final ServiceEntry DB = service("public", "db", 1, 2);
     private static final ServiceEntry OTHER = service("public", "other", 3);

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** One server of a cluster. Its version is found at the first call that it answers. */
-public final class Member implements AutoCloseable {
+public final class BridgedServer implements AutoCloseable {
 
     /** For the few calls that the shared client repeats. The bridge has its own retries. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ public final class Member implements AutoCloseable {
     private final LongAdder calls = new LongAdder();
     private volatile @Nullable ServerKind kind;
 
-    Member(ServerAddress address, Credentials credentials) {
+    BridgedServer(ServerAddress address, Credentials credentials) {
         server = new LiveServer(address, credentials, PATIENCE);
     }
 

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.bridge.plan.CopyWrite.Action;
 import dev.catamaran.tool.bridge.plan.Finding.Kind;
-import dev.catamaran.tool.bridge.plan.Write.Action;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * @param copiesPersistent whether persistent instances are copied too
  * @param takeOver whether another tool's copies are overwritten
  */
-public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
+public record CopyPlanner(CopyMarks marks, boolean copiesPersistent, boolean takeOver) {
 
     /** How long a service must stay empty at the source before its last copies go. */
     public static final long EMPTY_CONFIRMATION_MILLIS = 5_000;
@@ -36,21 +36,21 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
      * @param previous the last plan for this service and direction
      * @param now milliseconds on a monotonic clock
      */
-    public Plan plan(
+    public CopyPlan plan(
             Optional<List<InstanceRecord>> source,
             Optional<List<InstanceRecord>> target,
             boolean hold,
-            Plan previous,
+            CopyPlan previous,
             long now) {
         if (target.isEmpty()) {
-            return Plan.keeping(previous.kept());
+            return CopyPlan.keeping(previous.kept());
         }
         if (source.isEmpty()) {
-            return Plan.keeping(target.get().stream().filter(this::isCopy).toList());
+            return CopyPlan.keeping(target.get().stream().filter(this::isCopy).toList());
         }
         List<InstanceRecord> originals =
                 source.get().stream()
-                        .filter(Marks::isOriginal)
+                        .filter(CopyMarks::isOriginal)
                         .filter(original -> original.ephemeral() || copiesPersistent)
                         .toList();
         long emptySince = previous.emptySince().orElse(now);
@@ -66,8 +66,8 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
                     atSource.getOrDefault(address, List.of()),
                     atTarget.getOrDefault(address, List.of()));
         }
-        draft.writes.sort(Comparator.comparing(Write::action));
-        return new Plan(
+        draft.writes.sort(Comparator.comparing(CopyWrite::action));
+        return new CopyPlan(
                 List.copyOf(draft.writes),
                 List.copyOf(draft.kept),
                 List.copyOf(draft.findings),
@@ -78,8 +78,8 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
     }
 
     /** The plan once both lists have stayed like this for long and nothing is on hold. */
-    public Plan settled(List<InstanceRecord> source, List<InstanceRecord> target) {
-        Plan before = new Plan(List.of(), List.of(), List.of(), 0, OptionalLong.of(0));
+    public CopyPlan settled(List<InstanceRecord> source, List<InstanceRecord> target) {
+        CopyPlan before = new CopyPlan(List.of(), List.of(), List.of(), 0, OptionalLong.of(0));
         return plan(
                 Optional.of(source), Optional.of(target), false, before, EMPTY_CONFIRMATION_MILLIS);
     }
@@ -94,7 +94,7 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
 
     /** An unhealthy ephemeral original is what an application leaves behind when it is killed. */
     private static boolean isLiveOriginal(InstanceRecord instance) {
-        return Marks.isOriginal(instance) && (instance.healthy() || !instance.ephemeral());
+        return CopyMarks.isOriginal(instance) && (instance.healthy() || !instance.ephemeral());
     }
 
     private static Map<String, List<InstanceRecord>> byAddress(List<InstanceRecord> instances) {
@@ -105,7 +105,7 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
     /** Collects the decisions for the addresses of one service. */
     private final class Draft {
 
-        private final List<Write> writes = new ArrayList<>();
+        private final List<CopyWrite> writes = new ArrayList<>();
         private final List<InstanceRecord> kept = new ArrayList<>();
         private final Set<Finding> findings = new LinkedHashSet<>();
         private final boolean hold;
@@ -129,15 +129,16 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
                             ? originals.stream().noneMatch(InstanceRecord::ephemeral)
                             : target.stream().anyMatch(instance -> !instance.ephemeral());
             nothingElseServes =
-                    originals.stream().noneMatch(Planner::isServed)
+                    originals.stream().noneMatch(CopyPlanner::isServed)
                             && target.stream().noneMatch(one -> !isCopy(one) && isServed(one));
         }
 
         void decide(String address, List<InstanceRecord> originals, List<InstanceRecord> present) {
-            List<InstanceRecord> copies = present.stream().filter(Planner.this::isCopy).toList();
-            if (present.stream().anyMatch(Planner::isLiveOriginal)) {
+            List<InstanceRecord> copies =
+                    present.stream().filter(CopyPlanner.this::isCopy).toList();
+            if (present.stream().anyMatch(CopyPlanner::isLiveOriginal)) {
                 copies.forEach(copy -> write(Action.WITHDRAW, copy));
-                if (originals.stream().anyMatch(Planner::isLiveOriginal)) {
+                if (originals.stream().anyMatch(CopyPlanner::isLiveOriginal)) {
                     findings.add(new Finding(Kind.BOTH_SIDES, address));
                 }
                 return;
@@ -148,7 +149,8 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
             } else if (original.get().ephemeral() && !isServed(original.get())) {
                 copies.forEach(copy -> stopServing(original.get(), copy));
             } else if (!takeOver
-                    && present.stream().anyMatch(one -> !isCopy(one) && !Marks.isOriginal(one))) {
+                    && present.stream()
+                            .anyMatch(one -> !isCopy(one) && !CopyMarks.isOriginal(one))) {
                 findings.add(new Finding(Kind.FOREIGN_COPY, address));
                 kept.addAll(copies);
             } else {
@@ -188,7 +190,7 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
             for (InstanceRecord copy : copies) {
                 if (!copy.key().equals(wanted.key())) {
                     write(Action.WITHDRAW, copy);
-                } else if (Marks.isEdited(copy)) {
+                } else if (CopyMarks.isEdited(copy)) {
                     keepEdited(copy);
                     if (copy.enabled() && !original.enabled()) {
                         write(Action.DISABLE, copy);
@@ -204,7 +206,7 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
 
         /** A renewal makes a copy healthy, so an original that is not served has no copy. */
         private void stopServing(InstanceRecord original, InstanceRecord copy) {
-            if (!copy.enabled() && Marks.isEdited(copy)) {
+            if (!copy.enabled() && CopyMarks.isEdited(copy)) {
                 keepEdited(copy);
             } else if (!original.enabled()) {
                 write(Action.WITHDRAW, copy);
@@ -231,7 +233,7 @@ public record Planner(Marks marks, boolean copiesPersistent, boolean takeOver) {
         }
 
         private void write(Action action, InstanceRecord copy) {
-            writes.add(new Write(action, copy));
+            writes.add(new CopyWrite(action, copy));
         }
     }
 }
