@@ -243,6 +243,7 @@ public final class MemberRoster implements MemberDirectory {
         if (!isOther(report.address())) {
             return;
         }
+        real.forgetPredecessor(report);
         Word before = words.put(report.address(), new Word(source, report, nanoTime.getAsLong()));
         if (before == null
                 || before.report().catamaran() != report.catamaran()

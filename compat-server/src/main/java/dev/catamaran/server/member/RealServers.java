@@ -60,6 +60,22 @@ public final class RealServers {
         }
     }
 
+    /**
+     * Forgets what an earlier server at this address said of its HTTP raft. The server that has
+     * replaced it is not asked, so the answer would otherwise stand for good.
+     */
+    void forgetPredecessor(Report server) {
+        if (!server.catamaran() && server.version().isEmpty()) {
+            return;
+        }
+        if (!is14(server)) {
+            switched.remove(server.address());
+        }
+        if (is14(server) || !canLeave(server)) {
+            onHttpRaft.remove(server.address());
+        }
+    }
+
     /** Real servers that have left the HTTP raft. */
     public Set<String> switched() {
         return Set.copyOf(switched);

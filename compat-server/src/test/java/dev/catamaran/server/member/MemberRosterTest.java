@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -132,6 +134,32 @@ class MemberRosterTest {
         assertThat(a.members().get(1).phase()).isEmpty();
         assertThat(a.members().get(1).epoch()).isEmpty();
         assertThat(lost.members().get(1).epoch()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.4.6, true, 2.5.1, REAL_2X",
+        "2.0.4, false, 2.5.1, REAL_2X",
+        "1.4.6, true, 1.4.6, REAL"
+    })
+    void whatAServerSaidOfItsRaftDoesNotHoldForItsSuccessor(
+            String first, boolean stopped, String last, LegacyNeighbour expected) {
+        MemberRoster a = roster(A, Phase.FINALIZED);
+        take(a, nacosReport(first));
+        a.real()
+                .hasSwitched(
+                        ReportJson.read(nacosReport(first).getBytes(StandardCharsets.UTF_8))
+                                .orElseThrow(),
+                        stopped);
+
+        take(a, roster(B, Phase.FINALIZED).selfJson());
+        take(a, nacosReport(last));
+
+        assertThat(a.members().get(1).legacy()).isEqualTo(expected);
+    }
+
+    private static String nacosReport(String version) {
+        return REAL_142.replace("1.4.2", version).replace("\"naming\":{\"term\":1},", "");
     }
 
     @Test
