@@ -1,11 +1,14 @@
 package dev.catamaran.tool.live;
 
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.reconcile.Diff;
+import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.RegistryRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
 import java.util.HashSet;
@@ -81,6 +84,27 @@ public final class VisibleRecords {
         return implied
                 ? Optional.empty()
                 : Optional.of(new ServiceEntry(service, clusters, instances));
+    }
+
+    /** The differences between two comparable parts, without the fields that are not compared. */
+    public static List<Difference> differences(RegistryTable left, RegistryTable right, int limit) {
+        return Diff.between(
+                left,
+                right,
+                limit,
+                (record, field) -> isCompared(left, record, field),
+                (record, field) -> isCompared(right, record, field));
+    }
+
+    private static boolean isCompared(RegistryTable table, RegistryRecord record, String field) {
+        return !(record instanceof InstanceRecord instance)
+                || switch (field) {
+                    case "instanceId" -> false;
+                    case "healthy" ->
+                            hasManualHealth(
+                                    table.entry(instance.service()).orElseThrow(), instance.key());
+                    default -> true;
+                };
     }
 
     /** Whether nobody probes the instance, so that its health is what an operator has set. */

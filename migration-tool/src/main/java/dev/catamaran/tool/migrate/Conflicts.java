@@ -2,7 +2,6 @@ package dev.catamaran.tool.migrate;
 
 import dev.catamaran.registry.digest.Digest;
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
@@ -11,6 +10,7 @@ import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.live.VisibleRecords;
 import dev.catamaran.tool.records.RecordSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +100,9 @@ record Conflicts(
     }
 
     private static List<Difference> writes(ServiceEntry wanted, Optional<ServiceEntry> present) {
-        return Diff.between(table(present), table(Optional.of(wanted)), Integer.MAX_VALUE).stream()
+        return VisibleRecords.differences(
+                        table(present), table(Optional.of(wanted)), Integer.MAX_VALUE)
+                .stream()
                 .filter(difference -> difference.kind() != Difference.Kind.REMOVED)
                 .toList();
     }

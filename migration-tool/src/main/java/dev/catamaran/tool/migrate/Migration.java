@@ -2,7 +2,6 @@ package dev.catamaran.tool.migrate;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.config.OnConflict;
@@ -427,7 +426,7 @@ public final class Migration {
 
     /** What a run would change, or what it left; records that stay at the target are no part. */
     private List<Difference> differences(MigrationPlan plan) {
-        return Diff.between(plan.present(), plan.wanted(), MAX_DIFFERENCES).stream()
+        return VisibleRecords.differences(plan.present(), plan.wanted(), MAX_DIFFERENCES).stream()
                 .filter(
                         difference ->
                                 difference.kind() != Difference.Kind.REMOVED || settings.mirror())

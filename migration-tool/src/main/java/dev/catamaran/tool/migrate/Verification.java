@@ -3,7 +3,6 @@ package dev.catamaran.tool.migrate;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.tool.live.VisibleRecords;
 import java.util.List;
@@ -55,7 +54,8 @@ public record Verification(
                                 left.missing().stream().map(record -> "A: " + record),
                                 right.missing().stream().map(record -> "B: " + record))
                         .toList();
-        return new Verification(Side.of(a), Side.of(b), Diff.between(a, b, limit), unseen, missing);
+        return new Verification(
+                Side.of(a), Side.of(b), VisibleRecords.differences(a, b, limit), unseen, missing);
     }
 
     /** Whether both were read whole and nothing differs. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Where two tables or two views differ, record by record and field by field. */
@@ -37,30 +38,67 @@ public final class Diff {
      * @param limit most differences answered; which ones depends on the tables alone
      */
     public static List<Difference> between(RegistryTable left, RegistryTable right, int limit) {
-        return found(left.differingRecords(right, limit), RecordFields::of, limit);
+        return between(left, right, limit, Diff::always, Diff::always);
+    }
+
+    /**
+     * The same for tables in which some fields hold placeholders. Such a field is left out of a
+     * record that is shown whole, and is empty text in a change.
+     *
+     * @param knownLeft whether the named field of a record of {@code left} is no placeholder
+     */
+    public static List<Difference> between(
+            RegistryTable left,
+            RegistryTable right,
+            int limit,
+            BiPredicate<RegistryRecord, String> knownLeft,
+            BiPredicate<RegistryRecord, String> knownRight) {
+        return found(
+                left.differingRecords(right, limit),
+                RecordFields::of,
+                knownLeft,
+                knownRight,
+                limit);
     }
 
     /** Differences in everything, overrides and switches included; otherwise the same. */
     public static List<Difference> between(RegistryView left, RegistryView right, int limit) {
-        return found(left.differingRecords(right, limit), RecordFields::whole, limit);
+        return found(
+                left.differingRecords(right, limit),
+                RecordFields::whole,
+                Diff::always,
+                Diff::always,
+                limit);
+    }
+
+    private static boolean always(RegistryRecord record, String field) {
+        return true;
     }
 
     private static List<Difference> found(
             List<RecordPair> pairs,
             Function<RegistryRecord, SortedMap<String, String>> fields,
+            BiPredicate<RegistryRecord, String> knownLeft,
+            BiPredicate<RegistryRecord, String> knownRight,
             int limit) {
         List<Difference> found = new ArrayList<>();
         for (RecordPair pair : pairs) {
             if (pair.left().isEmpty()) {
                 RegistryRecord added = pair.right().orElseThrow();
-                String text = text(fields.apply(added));
+                String text = text(added, fields.apply(added), knownRight);
                 found.add(difference(added, Kind.ADDED, NONE, NONE, text));
             } else if (pair.right().isEmpty()) {
                 RegistryRecord removed = pair.left().get();
-                String text = text(fields.apply(removed));
+                String text = text(removed, fields.apply(removed), knownLeft);
                 found.add(difference(removed, Kind.REMOVED, NONE, text, NONE));
             } else {
-                addChanges(pair.left().get(), pair.right().get(), fields, found);
+                addChanges(
+                        pair.left().get(),
+                        pair.right().get(),
+                        fields,
+                        knownLeft,
+                        knownRight,
+                        found);
             }
         }
         found.sort(ORDER);
@@ -71,6 +109,8 @@ public final class Diff {
             RegistryRecord left,
             RegistryRecord right,
             Function<RegistryRecord, SortedMap<String, String>> fieldsOf,
+            BiPredicate<RegistryRecord, String> knownLeft,
+            BiPredicate<RegistryRecord, String> knownRight,
             List<Difference> found) {
         SortedMap<String, String> leftFields = fieldsOf.apply(left);
         SortedMap<String, String> rightFields = fieldsOf.apply(right);
@@ -86,8 +126,12 @@ public final class Diff {
                                 left,
                                 Kind.CHANGED,
                                 field,
-                                leftValue == null ? NONE : secret ? MASK : leftValue,
-                                rightValue == null ? NONE : secret ? MASK : rightValue));
+                                leftValue == null || !knownLeft.test(left, field)
+                                        ? NONE
+                                        : secret ? MASK : leftValue,
+                                rightValue == null || !knownRight.test(right, field)
+                                        ? NONE
+                                        : secret ? MASK : rightValue));
             }
         }
     }
@@ -98,7 +142,11 @@ public final class Diff {
                 record.service(), RecordFields.name(record), kind, field, left, right);
     }
 
-    private static String text(SortedMap<String, String> fields) {
+    private static String text(
+            RegistryRecord record,
+            SortedMap<String, String> fields,
+            BiPredicate<RegistryRecord, String> known) {
+        fields.keySet().removeIf(field -> !known.test(record, field));
         fields.replaceAll((field, value) -> RecordFields.isSecret(field) ? MASK : value);
         return fields.toString();
     }
