@@ -4,6 +4,7 @@ import dev.catamaran.registry.convert.RecordLimits;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.NameRules;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
@@ -201,6 +202,7 @@ public final class NamingService {
     public CompletableFuture<WriteResult> update(InstanceRecord instance) {
         if (!instance.ephemeral()) {
             checkStored(instance.service());
+            checkUnambiguous(instance.service());
             checkFits(new RegistryCommand.PutInstance(instance));
             return registry.update(instance);
         }
@@ -260,6 +262,9 @@ public final class NamingService {
         if (!removes || generation() == Generation.V1) {
             checkStored(command.service());
         }
+        if (!removes) {
+            checkUnambiguous(command.service());
+        }
         checkFits(command);
         return registry.write(command);
     }
@@ -299,6 +304,19 @@ public final class NamingService {
 
     private void checkStored(ServiceKey key) {
         InstanceRules.checkStored(key, registry.isFinal() ? Generation.V2 : Generation.V1);
+    }
+
+    /**
+     * Nacos 1.x stores {@code a@@b@@c}; 2.x refuses it or takes it for {@code a@@b}. A service that
+     * is stored already stays writable until it is renamed, and the status names it.
+     */
+    private void checkUnambiguous(ServiceKey key) {
+        if (NameRules.isAmbiguous(key) && registry.table().entry(key).isEmpty()) {
+            throw BadRequest.illegal(
+                    "Param 'serviceName' is illegal: Nacos 2.x cannot hold a name with a second"
+                            + " '@@'; use a name without it, current: "
+                            + key.grouped());
+        }
     }
 
     /** Refuses what either stack could not hold, whichever is the primary now. */

@@ -37,6 +37,30 @@ class NamingServiceTest {
         assertThat(naming.poll(ORDERS).entry()).isPresent();
     }
 
+    /** Nacos 1.4 stores it; 2.x refuses it, or takes it for a@@b. */
+    @Test
+    void aNameWithASecondGroupSeparatorIsNotStoredButCanBeRemoved() {
+        ServiceKey key = ServiceKey.of("", "", "a@@b@@c");
+        InstanceRecord instance =
+                InstanceRecord.persistent(
+                        new InstanceKey(key, "127.0.0.9", 80, ""), 1, true, new TreeMap<>());
+        RegistryCommand put = new RegistryCommand.PutService(ServiceRecord.ofDefaults(key));
+
+        assertThatThrownBy(() -> naming.register(instance))
+                .isInstanceOf(BadRequest.class)
+                .hasMessageContainingAll("'serviceName'", "@@");
+        assertThatThrownBy(() -> naming.update(instance)).isInstanceOf(BadRequest.class);
+        assertThatThrownBy(() -> naming.write(put)).isInstanceOf(BadRequest.class);
+        naming.deregister(instance.key(), false).join();
+
+        registry.write(put).join();
+        naming.register(instance).join();
+        assertThat(naming.find(instance.key(), false)).isPresent();
+        naming.deregister(instance.key(), false).join();
+        naming.removeService(key).join();
+        assertThat(naming.exists(key)).isFalse();
+    }
+
     @Test
     void aRecordOfTheOtherKindConflictsAfterTheSwitch() {
         naming.write(new RegistryCommand.PutService(ServiceRecord.ofDefaults(ORDERS))).join();

@@ -10,6 +10,7 @@ import dev.catamaran.registry.convert.V2Service;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.NameRules;
 import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.tool.records.RecordSet;
@@ -28,6 +29,12 @@ import java.util.TreeMap;
  */
 record Holdable(RecordSet records, List<String> leftBehind) {
 
+    static final String AMBIGUOUS_NAME =
+            "2.x refuses a name with a second @@, or cuts it off there and writes to another"
+                    + " service ("
+                    + LossRule.NAME_ALIAS.advice()
+                    + ")";
+
     Holdable {
         requireNonNull(records, "records is null");
         leftBehind = List.copyOf(leftBehind);
@@ -41,6 +48,11 @@ record Holdable(RecordSet records, List<String> leftBehind) {
         List<String> leftBehind = new ArrayList<>();
         RegistryTable table = all.table();
         for (ServiceEntry entry : all.table().entries().values()) {
+            if (NameRules.isAmbiguous(entry.key())) {
+                leftBehind.add(entry.key() + ": " + AMBIGUOUS_NAME);
+                table = table.without(entry.key());
+                continue;
+            }
             Converted<V2Service> converted = Conversion.toV2(entry);
             List<Loss> losses =
                     converted.losses().losses().stream().filter(Holdable::cannotBeHeld).toList();

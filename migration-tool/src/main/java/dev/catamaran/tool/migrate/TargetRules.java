@@ -4,6 +4,7 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.NameRules;
 import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
@@ -112,6 +113,9 @@ final class TargetRules {
     /** A cluster that cannot be configured takes its service along: its checker is part of it. */
     private Optional<String> objection(ServiceEntry entry) {
         ServiceKey key = entry.key();
+        if (kind.generation() == Generation.CATAMARAN && NameRules.isAmbiguous(key)) {
+            return Optional.of(Holdable.AMBIGUOUS_NAME);
+        }
         if (kind.keepsOverrides()
                 && hasPersistent(entry)
                 && found.entry(key).filter(TargetRules::isEphemeral).isPresent()) {

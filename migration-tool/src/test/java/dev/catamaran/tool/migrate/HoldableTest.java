@@ -13,8 +13,11 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.FakeNacos;
+import dev.catamaran.tool.live.Generation;
 import dev.catamaran.tool.live.Interface;
+import dev.catamaran.tool.live.ParameterLimits;
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.live.ServerKind;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.records.RecordSet;
@@ -77,6 +80,27 @@ class HoldableTest {
         assertThat(holdable.records().table().serviceCount()).isZero();
         assertThat(holdable.records().overrides()).isEmpty();
         assertThat(holdable.leftBehind()).singleElement().asString().contains("no good");
+    }
+
+    /** 2.x refuses G@@b@@c, or writes it into the service G@@b. */
+    @Test
+    void aNameWithAGroupSeparatorIsNamedAndLeftBehind() {
+        RecordSet records = of(service(new ServiceKey("public", "G", "b@@c")));
+        TargetRules member =
+                new TargetRules(
+                        new ServerKind(Generation.CATAMARAN, ""),
+                        ParameterLimits.NONE,
+                        RegistryTable.EMPTY);
+
+        for (Holdable holdable :
+                List.of(Holdable.of(records), member.applyTo(Holdable.everything(records)))) {
+            assertThat(holdable.records().table().serviceCount()).isZero();
+            assertThat(holdable.leftBehind())
+                    .singleElement()
+                    .asString()
+                    .contains("G@@b@@c", "without @@");
+        }
+        assertThat(new Loaded.Records(records, "", false).unfitFor2x()).hasSize(1);
     }
 
     @Test
