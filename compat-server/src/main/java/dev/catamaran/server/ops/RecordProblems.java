@@ -8,6 +8,7 @@ import dev.catamaran.registry.convert.LossRule;
 import dev.catamaran.server.mirror.Unbalanced;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.transition.TransitionView;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,8 +34,10 @@ final class RecordProblems {
      * @param mirrorFindings adds what only the mirror can find, by trying to copy
      */
     ObjectNode json(TransitionView view, JsonNode mirrorFindings) {
-        List<Loss> local =
-                view.phaseKnown() && !view.isFinal() ? find(view.upgrade().readable()) : List.of();
+        List<Loss> local = new ArrayList<>(requireNonNull(stacks.get(Stack.JRAFT)).logDamage());
+        if (view.phaseKnown() && !view.isFinal()) {
+            local.addAll(find(view.upgrade().readable()));
+        }
         ArrayNode records = LossJson.of(local.stream().limit(MAX_LISTED).toList());
         int count = local.size();
         for (JsonNode finding : mirrorFindings) {

@@ -122,6 +122,11 @@ public interface RegistryStack {
         return List.of();
     }
 
+    /** The raft log entries and snapshots that this member could not decode. */
+    default List<Loss> logDamage() {
+        return List.of();
+    }
+
     /**
      * Completes when this member's copy holds everything that was committed before the call, as
      * confirmed by the leader with a majority.

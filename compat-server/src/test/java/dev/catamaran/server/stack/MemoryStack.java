@@ -1,6 +1,7 @@
 package dev.catamaran.server.stack;
 
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.TableEdit;
 import dev.catamaran.registry.records.RegistryCommand;
@@ -33,6 +34,7 @@ public final class MemoryStack implements RegistryStack {
     private boolean reachable = true;
     private boolean complete = true;
     private boolean loaded = true;
+    private List<Loss> logDamage = List.of();
     private Optional<SwitchRecord> switches = Optional.empty();
 
     public MemoryStack(Stack id) {
@@ -42,6 +44,15 @@ public final class MemoryStack implements RegistryStack {
     /** Asked before each command; anything but Done is answered and the command not executed. */
     public synchronized void gate(BiFunction<RegistryCommand, WriteOrigin, WriteResult> scripted) {
         gate = scripted;
+    }
+
+    public synchronized void logDamage(List<Loss> findings) {
+        logDamage = findings;
+    }
+
+    @Override
+    public synchronized List<Loss> logDamage() {
+        return logDamage;
     }
 
     /** Whether barriers succeed. */

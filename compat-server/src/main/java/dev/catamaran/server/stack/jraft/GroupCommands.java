@@ -81,6 +81,11 @@ public final class GroupCommands {
         if (order instanceof GroupOrder.Elsewhere elsewhere) {
             return done(new End.Elsewhere(PeerAddresses.member(peer(elsewhere.peer()))));
         }
+        if (order instanceof GroupOrder.DropSkipped) {
+            GroupDamage damage = known.machine().damage();
+            LOG.warn("skipped-entries-dropped group={} count={}", group, damage.skipped());
+            damage.forgetSkipped();
+        }
         return order instanceof GroupOrder.Nothing
                 ? done(new End.Done())
                 : carryOut(order, node.get());

@@ -20,6 +20,9 @@ sealed interface GroupOrder {
     /** This member saves a snapshot. */
     record Snapshot() implements GroupOrder {}
 
+    /** This member gives up the entries that it could not read, and saves a snapshot. */
+    record DropSkipped() implements GroupOrder {}
+
     /** It votes no more. */
     record Remove(String peer) implements GroupOrder {}
 
@@ -63,7 +66,8 @@ sealed interface GroupOrder {
             return new Refused(noAddress.get() + " is no address; name ip:port of the raft port");
         }
         return switch (command) {
-            case "doSnapshot" -> snapshot(peers, facts);
+            case "doSnapshot" -> atVoter(new Snapshot(), peers, facts);
+            case "dropSkipped" -> atVoter(new DropSkipped(), peers, facts);
             case "transferLeader", "removePeer" -> atLeader(command, peers, facts);
             case "changePeers", "restRaftCluster" -> change(peers, facts);
             case "resetPeers" ->
@@ -82,11 +86,11 @@ sealed interface GroupOrder {
         return peer.parse(text) && peer.getEndpoint().toString().equals(text);
     }
 
-    private static GroupOrder snapshot(List<String> peers, Facts facts) {
+    private static GroupOrder atVoter(GroupOrder order, List<String> peers, Facts facts) {
         if (peers.size() != 1 || !facts.voters().contains(peers.get(0))) {
             return new Refused("name one of the voters " + sorted(facts.voters()));
         }
-        return peers.get(0).equals(facts.self()) ? new Snapshot() : new Elsewhere(peers.get(0));
+        return peers.get(0).equals(facts.self()) ? order : new Elsewhere(peers.get(0));
     }
 
     private static GroupOrder atLeader(String command, List<String> peers, Facts facts) {

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.google.protobuf.ByteString;
 import dev.catamaran.registry.v2.LogEntries;
+import dev.catamaran.registry.v2.PayloadNames;
 import dev.catamaran.server.stack.jraft.GroupState.SnapshotFile;
 import dev.catamaran.server.stack.jraft.GroupState.SnapshotTooLargeException;
 import dev.catamaran.server.stack.jraft.GroupState.UnreadableEntryException;
@@ -26,7 +27,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Feeds one group's committed entries to its state. Never throws for what an entry holds: a peer
  * that appends rubbish must not be able to stop the group (spec: jraft-groups 2.4). Such entries
- * are counted and skipped, the way 2.2.3 and later do.
+ * are skipped, the way 2.2.3 and later do, and named in {@link GroupDamage}.
  */
 final class GroupStateMachine extends StateMachineAdapter {
 
@@ -47,7 +47,7 @@ final class GroupStateMachine extends StateMachineAdapter {
     private final String group;
     private final GroupState state;
     private final Executor snapshotExecutor;
-    private final AtomicLong skipped = new AtomicLong();
+    private final GroupDamage damage;
     private volatile long leaderTerm = NOT_LEADING;
     private volatile long lastTerm;
     private volatile Optional<String> error = Optional.empty();
@@ -56,6 +56,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         this.group = requireNonNull(group, "group is null");
         this.state = requireNonNull(state, "state is null");
         this.snapshotExecutor = requireNonNull(snapshotExecutor, "snapshotExecutor is null");
+        this.damage = new GroupDamage(group);
     }
 
     /**
@@ -72,14 +73,18 @@ final class GroupStateMachine extends StateMachineAdapter {
         return lastTerm;
     }
 
-    /** Entries that nobody could read, since the process started. */
+    /** Entries that could not be read and that the state lacks. */
     long skipped() {
-        return skipped.get();
+        return damage.skipped();
+    }
+
+    GroupDamage damage() {
+        return damage;
     }
 
     /** Why JRaft stopped this node; empty while it works. */
     Optional<String> error() {
-        return error;
+        return damage.snapshotRefusal().or(() -> error);
     }
 
     @Override
@@ -108,15 +113,39 @@ final class GroupStateMachine extends StateMachineAdapter {
                     ? state.apply(write.request(), index)
                     : "";
         } catch (UnreadableEntryException e) {
-            skipped.incrementAndGet();
-            LOG.warn("entry skipped group={} index={} because={}", group, index, e.getMessage());
+            Optional<String> record = recordOf(data);
+            damage.entrySkipped(index, record, String.valueOf(e.getMessage()));
+            LOG.warn(
+                    "entry skipped group={} index={} record={} because={}",
+                    group,
+                    index,
+                    record.orElse("unknown"),
+                    e.getMessage());
             return "skipped: " + e.getMessage();
         } catch (RuntimeException e) {
             // A defect of ours must not stop the group on every member at the same entry.
-            skipped.incrementAndGet();
+            damage.entrySkipped(index, recordOf(data), e.toString());
             LOG.error("entry skipped group={} index={}", group, index, e);
             return "skipped: " + e;
         }
+    }
+
+    private static Optional<String> recordOf(ByteBuffer data) {
+        return LogEntries.decode(bytes(data))
+                .value()
+                .flatMap(
+                        entry ->
+                                entry instanceof LogEntries.Write write
+                                        ? PayloadNames.of(Payloads.data(write.request()))
+                                        : Optional.empty());
+    }
+
+    /**
+     * A skipped entry may be a write that a Nacos leader acknowledged. A snapshot would cut it from
+     * the log, and would pass its absence on to the servers that install the snapshot.
+     */
+    private Optional<String> lacksRecords() {
+        return state instanceof RegistryGroupState ? damage.skippedSummary() : Optional.empty();
     }
 
     private static byte[] bytes(ByteBuffer data) {
@@ -127,7 +156,7 @@ final class GroupStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        Optional<String> refusal = state.noSnapshot();
+        Optional<String> refusal = state.noSnapshot().or(this::lacksRecords);
         if (refusal.isPresent()) {
             // EIO would stop the group
             done.run(new Status(RaftError.EBUSY, "%s", refusal.get()));
@@ -185,9 +214,15 @@ final class GroupStateMachine extends StateMachineAdapter {
             }
             state.load(
                     new SnapshotFile(Files.readAllBytes(path), meta.getUserMeta().toStringUtf8()));
+            damage.forgetSkipped();
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.error("snapshot not loaded group={} file={}", group, path, e);
+            damage.snapshotRefused(
+                    path,
+                    e.getClass() == IOException.class
+                            ? String.valueOf(e.getMessage())
+                            : e.toString());
             return false;
         }
     }
@@ -219,10 +254,11 @@ final class GroupStateMachine extends StateMachineAdapter {
     public void onError(RaftException e) {
         leaderTerm = NOT_LEADING;
         error = Optional.of(String.valueOf(e.getMessage()));
-        LOG.error(
-                "group-stopped group={} advice=free its disk; the member begins anew by itself once"
-                        + " it can write",
-                group,
-                e);
+        String advice =
+                damage.snapshotRefusal()
+                        .orElse(
+                                "free its disk; the member begins anew by itself once it can"
+                                        + " write");
+        LOG.error("group-stopped group={} advice={}", group, advice, e);
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.alibaba.nacos.consistency.entity.WriteRequest;
 import dev.catamaran.judgement.Stack;
+import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -325,17 +326,27 @@ final class JRaftStack implements RegistryStack {
             leaders.put(name, group.leader().orElse(""));
             group.machine()
                     .error()
-                    .ifPresent(error -> detail.append(name).append(": ").append(error));
-            long skipped = group.machine().skipped();
-            if (skipped > 0) {
-                detail.append(name).append(": ").append(skipped).append(" unreadable entries; ");
-            }
+                    .ifPresent(
+                            error -> detail.append(name).append(": ").append(error).append("; "));
+            group.machine()
+                    .damage()
+                    .skippedSummary()
+                    .ifPresent(
+                            skipped ->
+                                    detail.append(name).append(": ").append(skipped).append("; "));
         }
         boolean working =
                 Groups.REGISTRY.stream().allMatch(name -> group(name).machine().error().isEmpty());
         boolean ready =
                 working && loaded.containsAll(Groups.REGISTRY) && !leaders.containsValue("");
         return new StackStatus(leaders, ready, detail.toString());
+    }
+
+    @Override
+    public List<Loss> logDamage() {
+        return Groups.REGISTRY.stream()
+                .flatMap(name -> group(name).machine().damage().findings().stream())
+                .toList();
     }
 
     @Override

@@ -115,7 +115,15 @@ final class RaftGroup implements EpochGate.Led {
         PeerId self = PeerAddresses.peer(settings.self());
         RaftGroupService starting = new RaftGroupService(name, self, options, rpcServer, true);
         service = starting;
-        node = starting.start(false);
+        try {
+            node = starting.start(false);
+        } catch (RuntimeException e) {
+            Optional<String> refusal = machine.damage().snapshotRefusal();
+            if (refusal.isPresent()) {
+                throw new IOException("cannot open raft group: " + refusal.get(), e);
+            }
+            throw e;
+        }
     }
 
     /** Stops the node and waits until its files are closed. */

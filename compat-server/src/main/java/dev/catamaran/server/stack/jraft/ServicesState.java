@@ -105,6 +105,11 @@ final class ServicesState implements RegistryGroupState {
 
     @Override
     public String apply(WriteRequest request, long index) throws UnreadableEntryException {
+        if (request.getOperation().equals(REMOVE_CLUSTER)
+                || request.getOperation().equals(SET_KIND)) {
+            // only a Nacos leader appends these, and it applies nothing: no record is missing
+            return "";
+        }
         RecordUpdate<ServiceKey, ServiceEntry> update =
                 Payloads.read(GroupUpdates.service(request));
         ServiceKey key = update.key();

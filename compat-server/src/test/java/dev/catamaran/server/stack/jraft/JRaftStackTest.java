@@ -1,6 +1,7 @@
 package dev.catamaran.server.stack.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -337,8 +338,40 @@ class JRaftStackTest {
         assertThat(tableOfAll().instanceCount()).isEqualTo(1);
         for (JRaftServer server : members.all()) {
             assertThat(server.group(Groups.INSTANCES).machine().skipped()).isEqualTo(1);
-            assertThat(server.stack().status().detail()).contains("1 unreadable entries");
+            assertThat(server.stack().status().detail())
+                    .contains("1 unreadable entries", Groups.INSTANCES + " index ");
+            assertThat(server.stack().logDamage()).hasSize(1);
         }
+
+        JRaftServer first = members.all().iterator().next();
+        List<String> self = List.of(PeerAddresses.peer(members.addressOf(first)).toString());
+        assertThat(first.commands().run(Groups.INSTANCES, "doSnapshot", self).join())
+                .isInstanceOf(GroupCommands.End.Failed.class);
+        assertThat(first.commands().run(Groups.INSTANCES, "dropSkipped", self).join())
+                .isEqualTo(new GroupCommands.End.Done());
+        assertThat(first.stack().status().detail()).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void aMemberDoesNotStartOnADamagedSnapshotAndNamesTheFile() throws Exception {
+        assertThat(submit(0, new PutService(service("kept")))).isEqualTo(done());
+        tableOfAll();
+        JRaftServer first = members.all().iterator().next();
+        String address = members.addressOf(first);
+        snapshot(first.group(Groups.SERVICES));
+        members.stop(address);
+        Path file;
+        try (Stream<Path> all = Files.walk(members.home(address))) {
+            file =
+                    all.filter(path -> path.endsWith("service_metadata.zip"))
+                            .findAny()
+                            .orElseThrow();
+        }
+        Files.writeString(file, "damaged");
+
+        assertThatThrownBy(() -> members.start(address))
+                .hasMessageContainingAll(file.toString(), "checksum", "empty data folder");
     }
 
     @Test
