@@ -5,9 +5,9 @@ import static dev.catamaran.it.bridge.Registry.idle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
-import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.MariaDb;
 import dev.catamaran.it.server.NacosClient;
@@ -41,8 +41,7 @@ class BridgeClusterIT {
     @Test
     void aMemberAsTheOldCluster() throws Exception {
         try (Registry newer = new Registry(Registry.supplied(2));
-                Registry older =
-                        new Registry(ClusterPlan.of(CatamaranServer.ofThisBuild(), 1).prepare())) {
+                Registry older = new Registry(ClusterPlan.of(OurCluster.kind(), 1).prepare())) {
             older.awaitUp();
             newer.awaitUp();
             older.instance("POST", "orders", "127.3.0.1", "metadata", TIMEOUTS);
@@ -80,8 +79,7 @@ class BridgeClusterIT {
         try (MariaDb database = MariaDb.start();
                 ServerCluster servers = ClusterPlan.of(nacos.on(database), 3).prepare();
                 Registry older = new Registry(servers);
-                Registry newer =
-                        new Registry(ClusterPlan.of(CatamaranServer.ofThisBuild(), 1).prepare())) {
+                Registry newer = new Registry(ClusterPlan.of(OurCluster.kind(), 1).prepare())) {
             older.awaitUp();
             newer.awaitUp();
             List<String> members = servers.addresses();
