@@ -137,7 +137,9 @@ public final class GrpcDistroImporter implements LeaseNode.Adapter {
     }
 
     private void delete(String client) {
-        boolean unsettled = isUnsettled(client);
+        // A connection has no owner that could move: its server knows that it has closed.
+        boolean unsettled =
+                ClientIds.isBeating(client) ? isUnsettled(client) : topology.isNacosStarting();
         imported.remove(client);
         leases.run(table -> table.reports().disconnected(client, unsettled));
     }

@@ -27,15 +27,36 @@ class GrpcDistroImporterTest {
             new GrpcDistroImporter(leases, LoadedLeases.alone(SELF, leases), null);
 
     private void report() throws Exception {
+        send(importer, DistroMessage.Operation.CHANGE, CLIENT);
+    }
+
+    private static void send(
+            GrpcDistroImporter to, DistroMessage.Operation operation, String client) {
         InstanceRecord instance =
                 new InstanceRecord(
                         KEY, 1, true, true, true, new TreeMap<>(), "", LegacyExtras.NONE);
-        DistroMessage change =
-                DistroMessage.of(
-                        DistroMessage.Operation.CHANGE,
-                        CLIENT,
-                        ClientData.single(CLIENT, List.of(instance)));
-        importer.answer(DistroMessage.JSON.writeValueAsBytes(change), "connection");
+        DistroMessage message =
+                DistroMessage.of(operation, client, ClientData.single(client, List.of(instance)));
+        to.answer(DistroMessage.JSON.writeValueAsBytes(message), "connection");
+    }
+
+    @Test
+    void aConnectionThatClosedAtARunningServerEndsInTimeAfterAMembershipChange() {
+        GrpcDistroImporter joined =
+                new GrpcDistroImporter(leases, LoadedLeases.joinedByNacos2(SELF, leases), null);
+        send(joined, DistroMessage.Operation.CHANGE, "1_127.0.0.9_4000");
+        send(joined, DistroMessage.Operation.DELETE, "1_127.0.0.9_4000");
+
+        assertThat(leases.call(LeaseTable::size)).isEqualTo(1);
+        assertThat(LoadedLeases.sizeAfter(leases, 6_000)).isZero();
+    }
+
+    @Test
+    void aConnectionThatAStartingServerClosesHasTimeToReconnect() {
+        send(importer, DistroMessage.Operation.CHANGE, "1_127.0.0.9_4000");
+        send(importer, DistroMessage.Operation.DELETE, "1_127.0.0.9_4000");
+
+        assertThat(LoadedLeases.sizeAfter(leases, 10_000)).isEqualTo(1);
     }
 
     @Test
