@@ -93,10 +93,32 @@ record Canaries(Observer observer, String jobId, String host) {
         }
     }
 
-    /** Removes the lock unless it is another job's. */
-    void unlock() {
-        if (observer.otherDrivers(jobId).isEmpty() && !removeAtAnyNode(Canary.LOCK)) {
+    /** Removes the lock unless it is another job's. Nacos can undo a removal, so it reads back. */
+    void unlock() throws StepFailedException, InterruptedException {
+        if (!observer.poll("the lock to be removed", VISIBLE_WITHIN, this::removeOwnLock)
+                .isEmpty()) {
             observer.log().accept("  the lock remains, so the next job needs --take-over");
+        }
+    }
+
+    /** Returns the nodes that still showed the lock. */
+    private List<String> removeOwnLock() {
+        if (!observer.otherDrivers(jobId).isEmpty()) {
+            return List.of();
+        }
+        List<String> showing = nodes().stream().filter(this::showsLock).toList();
+        showing.stream()
+                .findFirst()
+                .ifPresent(node -> isDone(node, at -> observer.cluster().remove(at, Canary.LOCK)));
+        return showing;
+    }
+
+    private boolean showsLock(String node) {
+        try {
+            return observer.cluster().read(node, Canary.LOCK).isPresent();
+        } catch (IOException down) {
+            // it gets the removal from the others when it is back
+            return false;
         }
     }
 
@@ -104,20 +126,21 @@ record Canaries(Observer observer, String jobId, String host) {
         return atAnyNode(node -> observer.cluster().remove(node, canary));
     }
 
-    private interface Write {
+    private interface NodeCall {
         void at(String node) throws IOException;
     }
 
-    private boolean atAnyNode(Write write) {
-        for (String node : nodes()) {
-            try {
-                write.at(node);
-                return true;
-            } catch (IOException down) {
-                // the next node is tried
-            }
+    private boolean atAnyNode(NodeCall call) {
+        return nodes().stream().anyMatch(node -> isDone(node, call));
+    }
+
+    private static boolean isDone(String node, NodeCall call) {
+        try {
+            call.at(node);
+            return true;
+        } catch (IOException down) {
+            return false;
         }
-        return false;
     }
 
     private List<Canary> all() {

@@ -374,7 +374,11 @@ public final class Driver {
                 && job.progress().paused().isEmpty()) {
             if (observer.otherDrivers(job.store().id()).isEmpty()) {
                 canaries.remove();
-                canaries.unlock();
+                try {
+                    canaries.unlock();
+                } catch (StepFailedException | InterruptedException e) {
+                    message += "\nThe lock may remain, so the next job may need --take-over";
+                }
             }
             return new Result(Outcome.REFUSED, message, job.progress());
         }

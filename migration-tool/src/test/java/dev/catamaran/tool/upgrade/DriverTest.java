@@ -322,6 +322,14 @@ class DriverTest {
     }
 
     @Test
+    void removesTheLockUntilNoNodeShowsIt() {
+        cluster.undoneUnlocks = 2;
+
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+        assertThat(cluster.canaries).isEmpty();
+    }
+
+    @Test
     void ofTwoDriversThatBeginTogetherTheLaterLockWins() {
         cluster.hook =
                 what -> {

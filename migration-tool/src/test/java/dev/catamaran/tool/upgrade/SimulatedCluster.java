@@ -80,6 +80,9 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
     boolean mayStopAll;
     int changes;
 
+    /** How many removals of the lock are acknowledged and then undone, as Nacos 2.x may do. */
+    int undoneUnlocks;
+
     private final Random random;
     private final Set<String> turnedOffByOperator = new HashSet<>();
     private long nowMs = 1_000_000;
@@ -325,7 +328,9 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
     @Override
     public void remove(String address, Canary canary) throws IOException {
         reach(address);
-        canaries.remove(canary);
+        if (!canary.equals(Canary.LOCK) || undoneUnlocks-- <= 0) {
+            canaries.remove(canary);
+        }
     }
 
     @Override
