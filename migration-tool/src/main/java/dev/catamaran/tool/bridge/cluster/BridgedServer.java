@@ -22,6 +22,9 @@ public final class BridgedServer implements AutoCloseable {
     /** For the few calls that the shared client repeats. The bridge has its own retries. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
+    /** A member whose upstreams are merely down gives another reason. */
+    private static final String NO_UPSTREAM = "no Nacos server is listed to serve configuration";
+
     private final LiveServer server;
     private final LongAdder calls = new LongAdder();
     private volatile @Nullable ServerKind kind;
@@ -63,7 +66,7 @@ public final class BridgedServer implements AutoCloseable {
         return new ConfigClient(server, kind());
     }
 
-    /** False for a server that runs naming alone. */
+    /** False for a server that runs naming alone, as a Catamaran member without upstream does. */
     public boolean servesConfigs() throws IOException {
         boolean v3 = kind().generation() == Generation.V3X;
         ServerCall search =
@@ -73,13 +76,20 @@ public final class BridgedServer implements AutoCloseable {
                         .with(v3 ? "groupName" : "group", "")
                         .with("pageNo", "1")
                         .with("pageSize", "1");
-        return !send(search).isNoRoute();
+        ServerReply reply = server.once(search);
+        if (reply.status() == 503 && reply.text().contains(NO_UPSTREAM)) {
+            return false;
+        }
+        return !serving(reply).isNoRoute();
     }
 
     /** Sends a request once. An answer that says the server is not serving is a failure. */
     ServerReply send(ServerCall call) throws IOException {
         calls.increment();
-        ServerReply reply = server.once(call);
+        return serving(server.once(call));
+    }
+
+    private static ServerReply serving(ServerReply reply) throws IOException {
         if (reply.status() == 429 || reply.status() >= 502) {
             throw reply.unexpected();
         }
