@@ -66,6 +66,7 @@ class HandoverIT {
 
     /** Two find the homes of ours, one an empty disk. */
     @Test
+    @Tag("full")
     void realServersTakeOverOneByOne() throws Exception {
         handOver("2.2.3", List.of(Home.KEPT, Home.EMPTY, Home.KEPT), 50);
     }

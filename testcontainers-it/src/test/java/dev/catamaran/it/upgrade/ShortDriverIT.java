@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * and 2.5.0. It stops after the first Nacos 2.x, except in {@code -Pfull}.
  */
 @InSuite(Suite.WHOLE_UPGRADE)
-@Tag("full")
 class ShortDriverIT {
 
     private static final boolean TO_THE_END = Boolean.getBoolean("catamaran.full");
