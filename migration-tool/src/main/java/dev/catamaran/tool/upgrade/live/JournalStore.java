@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -29,9 +30,16 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Keeps a job's progress in the journal, and what is too large for it in the job's folder. The
  * folder has a copy of the progress too: the embedded journal does not force its writes to disk,
- * and has come back from a kill without its last minutes.
+ * and closes at Ctrl-C before the driver has recorded its stop.
+ *
+ * @param processIsEnding whether the JVM has begun to shut down
  */
-record JournalStore(Claim claim, Path folder, String version, AtomicLong revision)
+record JournalStore(
+        Claim claim,
+        Path folder,
+        String version,
+        AtomicLong revision,
+        BooleanSupplier processIsEnding)
         implements JobStore {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -62,7 +70,18 @@ record JournalStore(Claim claim, Path folder, String version, AtomicLong revisio
     /** The store of a job that has just been claimed. */
     static JournalStore of(Job job, Claim claim, Path folder, String version) throws IOException {
         long revision = newest(job, folder).map(json -> json.path(REVISION).asLong(0)).orElse(0L);
-        return new JournalStore(claim, folder, version, new AtomicLong(revision));
+        return new JournalStore(
+                claim, folder, version, new AtomicLong(revision), JournalStore::isShuttingDown);
+    }
+
+    /** The JVM tells this only by refusing changes to its shutdown hooks. */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return true;
+        }
     }
 
     @Override
@@ -92,7 +111,13 @@ record JournalStore(Claim claim, Path folder, String version, AtomicLong revisio
         ObjectNode json = JSON.valueToTree(progress);
         json.put(REVISION, revision.incrementAndGet());
         // the journal first, since it refuses a driver that has lost the job
-        claim.plan(json.toString(), new Job.Digests("", "", ""), steps);
+        try {
+            claim.plan(json.toString(), new Job.Digests("", "", ""), steps);
+        } catch (IOException e) {
+            if (!processIsEnding.getAsBoolean()) {
+                throw e;
+            }
+        }
         DurableFiles.replace(folder.resolve(PROGRESS), JSON.writeValueAsBytes(json));
     }
 
