@@ -51,6 +51,12 @@ record CompanionHome(Path folder) {
                                     + " empty folder with --companion-home.")
                             .formatted(existing));
         }
+        if (!Files.isWritable(existing)) {
+            throw new CompanionRefusal(
+                    ("this user cannot write %s, so the companion's home %s cannot be made. Name a"
+                                    + " folder that it may write with --companion-home.")
+                            .formatted(existing, folder));
+        }
         return home;
     }
 

@@ -6,12 +6,13 @@
 #   catamaran.yaml   for each server: Catamaran's image, a volume /backup, and
 #                    CATAMARAN_CONFIG_UPSTREAM=http://nacos-companion:8848;
 #   nacos2.yaml      for each server: the image of Nacos 2.x, and nacos.naming.data.warmup=true.
+# The service mysql needs mysqldump's login in its ~/.my.cnf, and a volume /backup.
 # Run the driver where the nodes' addresses resolve. Afterwards, merge nacos2.yaml into compose.yaml.
 commands:
   check-node: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
                "{service}", --version]
   backup-database: [docker, compose, exec, -T, mysql, mysqldump, --single-transaction,
-                    --result-file=/var/lib/mysql/nacos.sql, nacos]
+                    --result-file=/backup/nacos.sql, nacos]
   schema: [docker, compose, -f, compose.yaml, -f, catamaran.yaml, run, --rm, -T, --no-deps,
            "{service}", schema, apply, --home, /home/nacos, --to, "2.5"]
   start-companion: [docker, compose, up, -d, --no-deps, nacos-companion]

@@ -8,6 +8,7 @@
 #   a Deployment and Service nacos-companion with 0 replicas: Nacos 2.x with FUNCTION_MODE=config on
 #   the same database, with the same login settings and only itself in NACOS_SERVERS.
 # Write your images in place of the four *_IMAGE, and run the driver inside the cluster.
+# Write PAUSE_IMAGE in full, with registry and tag, as the status of a pod shows it.
 # A pod that is deleted meanwhile returns with the StatefulSet's image: allow no evictions, and set
 # that image to Nacos 2.x at the end.
 commands:

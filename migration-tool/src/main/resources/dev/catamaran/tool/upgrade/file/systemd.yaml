@@ -1,11 +1,13 @@
 #
 # This example has not run on a live systemd. It expects on each node:
 #   Nacos 1.x in /opt/nacos as the unit nacos, Nacos 2.x unpacked in /opt/nacos2 as the unit nacos2,
-#   catamaran on the PATH, and an ssh login as the servers' user that may run sudo systemctl;
+#   catamaran on the PATH, and an ssh login as the servers' user that may run sudo systemctl,
+#   asks for no password, finds Java 17 and may write /backup; mysqldump's host and login in ~/.my.cnf;
 #   the release's unit catamaran, with CATAMARAN_HOME=/opt/nacos, CATAMARAN_ADDRESS and
 #   CATAMARAN_CONFIG_UPSTREAM=http://COMPANION in /etc/default/catamaran;
-#   and on the companion's node the unit catamaran-companion:
-#                        catamaran companion --nacos /opt/nacos2 --home /opt/nacos --address COMPANION --start
+#   and on the companion's node a unit catamaran-companion of your own, which runs
+#     catamaran companion --nacos /opt/nacos2 --home /opt/nacos --address COMPANION --start
+#   with an empty /opt/nacos-companion that the servers' user owns, or another --companion-home.
 # Units are enabled and disabled too, so that a reboot starts the right server.
 # ssh hands its arguments to a shell on the node: quote paths with spaces twice.
 commands:
