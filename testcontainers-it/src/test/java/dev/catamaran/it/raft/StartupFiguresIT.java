@@ -109,6 +109,10 @@ class StartupFiguresIT {
         List<Process> servers = new ArrayList<>();
         try (ServerCluster cluster = ClusterPlan.of(kind, 3).prepare()) {
             try {
+                for (ServerNode node : cluster.nodes()) {
+                    Path conf = Files.createDirectories(node.home().resolve("conf"));
+                    Files.write(conf.resolve("cluster.conf"), cluster.addresses());
+                }
                 long begun = System.nanoTime();
                 for (ServerNode node : cluster.nodes()) {
                     servers.add(
