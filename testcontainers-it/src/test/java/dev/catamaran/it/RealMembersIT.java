@@ -41,6 +41,7 @@ class RealMembersIT {
     }
 
     @Test
+    @Tag("full")
     void servers204UpgradeWithOneOfOursPresentAndItsDeathMovesNone() throws Exception {
         try (Beside beside = Beside.upgraded(RealServers.nacos("2.0.4"))) {
             beside.suffer(Misfortune.KILLED);

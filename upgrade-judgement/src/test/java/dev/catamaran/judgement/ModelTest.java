@@ -47,6 +47,7 @@ class ModelTest {
 
     @Test
     @Tag("slow")
+    @Tag("full")
     void theModelIsCleanAndCatchesPlantedBugs() throws Exception {
         Run run = check("quick");
 

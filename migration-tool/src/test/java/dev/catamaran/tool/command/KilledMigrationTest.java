@@ -104,6 +104,7 @@ class KilledMigrationTest {
     }
 
     @Test
+    @Tag("full")
     void isListedWhileItRunsAndNotGivenToASecondWorker() throws Exception {
         try (FakeNacos target = new FakeNacos(Kind.V2)) {
             Path file = folder.resolve("export.jsonl");
@@ -129,6 +130,7 @@ class KilledMigrationTest {
     }
 
     @Test
+    @Tag("full")
     void saysHowToGoOnWhenItIsToldToEndAndTheNextWorkerNeedNotWait() throws Exception {
         try (FakeNacos target = new FakeNacos(Kind.V2)) {
             Path file = folder.resolve("export.jsonl");

@@ -21,6 +21,7 @@ import picocli.CommandLine;
 
 /** Whatever is wrong is said, with where and what to do; nothing is written, no stack is shown. */
 @Tag("slow")
+@Tag("full")
 class WrongInputTest {
 
     private static final int AT_LEAST = 60;
