@@ -394,6 +394,24 @@ class BridgeOperationsIT {
         // the old server forgets subscribers and listeners within 30 s
         idle(Duration.ofSeconds(35));
 
+        assertThat(
+                        verb(
+                                        "report",
+                                        "nacos",
+                                        "--only",
+                                        "prdo",
+                                        "--quiet-for",
+                                        "0",
+                                        "--collect-for",
+                                        "0")
+                                .ends(3))
+                .contains("--only prdo/*/* matches no service");
+        if (!newer.isV3()) {
+            publish(older, "late.yaml", "v: 1");
+            assertThat(verb("report", "nacos", "--quiet-for", "0", "--collect-for", "0").ends(3))
+                    .contains("late.yaml is missing or outdated");
+            publish(newer, "late.yaml", "v: 1");
+        }
         assertThat(verb("report", "nacos", "--quiet-for", "6").ends(0)).contains("Safe to stop");
         assertThat(verb("finish", "nacos", "--quiet-for", "0").ends(0))
                 .contains("1 persistent copies", "can be switched off");

@@ -63,9 +63,27 @@ public final class ServiceFilter {
     }
 
     public boolean includes(ConfigKey key) {
+        return matches(asService(key));
+    }
+
+    private static ServiceKey asService(ConfigKey key) {
         String namespace =
                 key.namespace().isEmpty() ? ServiceKey.DEFAULT_NAMESPACE : key.namespace();
-        return matches(new ServiceKey(namespace, key.group(), key.dataId()));
+        return new ServiceKey(namespace, key.group(), key.dataId());
+    }
+
+    /** The patterns of {@code --only} that match none of these, as a mistyped one does. */
+    public List<String> unmatched(List<ServiceKey> services, List<ConfigKey> configs) {
+        List<ServiceKey> all =
+                Stream.concat(services.stream(), configs.stream().map(ServiceFilter::asService))
+                        .toList();
+        return only.stream()
+                .filter(
+                        rule ->
+                                !rule.text().equals("*/*/*")
+                                        && all.stream().noneMatch(rule::matches))
+                .map(Rule::text)
+                .toList();
     }
 
     /** The id that configs have for a namespace: empty for the default one. */

@@ -14,6 +14,7 @@ import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.bridge.plan.Finding;
+import dev.catamaran.tool.bridge.sync.ConfigCopier;
 import dev.catamaran.tool.config.ConfigKey;
 import dev.catamaran.tool.live.Progress;
 import java.io.IOException;
@@ -109,9 +110,17 @@ public final class UsageMonitor {
                 PairSnapshot.forEach("reading subscribers", keys, progress, this::findSubscribers));
         try {
             checkEveryMemberIsNamed();
+            List<ConfigKey> configs = configs();
             blockers.addAll(
                     PairSnapshot.forEach(
-                            "reading listeners", configs(), progress, this::findListeners));
+                            "reading listeners", configs, progress, this::findListeners));
+            checkConfigsAreCopied(configs);
+            if (survey.unread().isEmpty()) {
+                for (String pattern : pair.filter().unmatched(keys, configs)) {
+                    blockers.add(
+                            "--only " + pattern + " matches no service and no config. Correct it");
+                }
+            }
         } catch (IOException e) {
             blockers.add(pair.older().explain(e));
         }
@@ -214,6 +223,26 @@ public final class UsageMonitor {
             }
         }
         return keys.stream().distinct().filter(pair.filter()::includes).toList();
+    }
+
+    private void checkConfigsAreCopied(List<ConfigKey> configs) {
+        try {
+            if (configs.isEmpty()) {
+                return;
+            }
+            if (!pair.newer().member().servesConfigs()) {
+                notes.add(
+                        "the new cluster serves no configs, so those of the old one are not in it");
+                return;
+            }
+            for (ConfigKey key : ConfigCopier.notCopied(pair)) {
+                blockers.add(
+                        "config %s is missing or outdated in the new cluster. Run the bridge with --configs, publish it there, or delete it"
+                                .formatted(key));
+            }
+        } catch (IOException e) {
+            blockers.add("the configs cannot be compared: " + e.getMessage());
+        }
     }
 
     private void findListeners(ConfigKey key) throws IOException {

@@ -51,6 +51,7 @@ public final class ConfigCopier {
     private final ClusterPair pair;
     private final boolean deletes;
     private long dueAt;
+    private long listingMillis;
 
     ConfigCopier(BridgeContext context, boolean deletes) {
         this.context = context;
@@ -72,6 +73,18 @@ public final class ConfigCopier {
         return actions;
     }
 
+    /** The configs that the new cluster lacks or has outdated, other than by an edit there. */
+    public static List<ConfigKey> notCopied(ClusterPair pair) throws IOException {
+        List<ConfigKey> behind = new ArrayList<>();
+        for (String namespace : pair.namespaces()) {
+            Digests digests = digests(pair, namespace);
+            keys(pair, digests).stream()
+                    .filter(key -> digests.action(key) == ConfigAction.PUBLISH)
+                    .forEach(behind::add);
+        }
+        return behind;
+    }
+
     /** Removes the ledger entries of the selected configs, and each ledger that is then empty. */
     public static void forget(ClusterPair pair) throws IOException {
         if (!pair.newer().member().servesConfigs()) {
@@ -87,12 +100,12 @@ public final class ConfigCopier {
 
     /** A listing reads every content from the database, so a slow one is repeated less often. */
     void copyIfDue() {
-        long start = BridgeContext.now();
-        if (start < dueAt
+        if (BridgeContext.now() < dueAt
                 || !pair.older().hold().isAnswering()
                 || !pair.newer().hold().isAnswering()) {
             return;
         }
+        listingMillis = 0;
         for (String namespace : pair.namespaces()) {
             try {
                 copy(namespace);
@@ -100,12 +113,15 @@ public final class ConfigCopier {
                 tell("the configs of namespace " + namespace, "are not copied", e);
             }
         }
-        long end = BridgeContext.now();
-        dueAt = end + Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, 4 * (end - start)));
+        dueAt =
+                BridgeContext.now()
+                        + Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, 4 * listingMillis));
     }
 
     private void copy(String namespace) throws IOException {
+        long start = BridgeContext.now();
         Digests digests = digests(pair, namespace);
+        listingMillis += BridgeContext.now() - start;
         Map<ConfigKey, String> ledger = new HashMap<>(digests.copied());
         List<ConfigKey> keys = keys(pair, digests);
         long gone = keys.stream().filter(key -> digests.action(key) == ConfigAction.DELETE).count();

@@ -25,6 +25,19 @@ class ServiceFilterTest {
     }
 
     @Test
+    void namesThePatternsThatMatchNothing() {
+        ServiceFilter filter = new ServiceFilter(List.of("prod", "prdo", "public/g"), List.of());
+
+        assertThat(
+                        filter.unmatched(
+                                List.of(ServiceKey.of("prod", "", "a")),
+                                List.of(new ConfigKey("", "g", "b"))))
+                .containsExactly("prdo/*/*");
+        assertThat(new ServiceFilter(List.of(), List.of()).unmatched(List.of(), List.of()))
+                .isEmpty();
+    }
+
+    @Test
     void theBridgesOwnServiceIsNeverSelected() {
         assertThat(new ServiceFilter(List.of(), List.of()).includes(BridgeRegistration.SERVICE))
                 .isFalse();
