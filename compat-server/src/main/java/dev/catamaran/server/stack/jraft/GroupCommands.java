@@ -82,7 +82,7 @@ public final class GroupCommands {
             return done(new End.Elsewhere(PeerAddresses.member(peer(elsewhere.peer()))));
         }
         if (order instanceof GroupOrder.DropSkipped) {
-            GroupDamage damage = known.machine().damage();
+            UnreadableRaftData damage = known.machine().damage();
             LOG.warn("skipped-entries-dropped group={} count={}", group, damage.skipped());
             damage.forgetSkipped();
         }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Feeds one group's committed entries to its state. Never throws for what an entry holds: a peer
  * that appends rubbish must not be able to stop the group (spec: jraft-groups 2.4). Such entries
- * are skipped, the way 2.2.3 and later do, and named in {@link GroupDamage}.
+ * are skipped, the way 2.2.3 and later do, and named in {@link UnreadableRaftData}.
  */
 final class GroupStateMachine extends StateMachineAdapter {
 
@@ -47,7 +47,7 @@ final class GroupStateMachine extends StateMachineAdapter {
     private final String group;
     private final GroupState state;
     private final Executor snapshotExecutor;
-    private final GroupDamage damage;
+    private final UnreadableRaftData damage;
     private volatile long leaderTerm = NOT_LEADING;
     private volatile long lastTerm;
     private volatile Optional<String> error = Optional.empty();
@@ -56,7 +56,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         this.group = requireNonNull(group, "group is null");
         this.state = requireNonNull(state, "state is null");
         this.snapshotExecutor = requireNonNull(snapshotExecutor, "snapshotExecutor is null");
-        this.damage = new GroupDamage(group);
+        this.damage = new UnreadableRaftData(group);
     }
 
     /**
@@ -78,7 +78,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         return damage.skipped();
     }
 
-    GroupDamage damage() {
+    UnreadableRaftData damage() {
         return damage;
     }
 

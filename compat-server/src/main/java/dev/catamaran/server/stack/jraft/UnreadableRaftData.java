@@ -11,7 +11,7 @@ import java.util.Optional;
  * The log entries and the snapshot of one group that this member could not decode, each with its
  * remedy. Kept in memory only: a restart reads the same files and finds them again.
  */
-final class GroupDamage {
+final class UnreadableRaftData {
 
     private static final int MAX_NAMED = 20;
 
@@ -27,7 +27,7 @@ final class GroupDamage {
     private long skipped;
     private Optional<Loss> snapshot = Optional.empty();
 
-    GroupDamage(String group) {
+    UnreadableRaftData(String group) {
         this.group = group;
     }
 
