@@ -15,6 +15,7 @@ import dev.catamaran.tool.rehearse.members.PortAllocator;
 import dev.catamaran.tool.rehearse.plan.Step;
 import dev.catamaran.tool.rehearse.report.RehearsalReport;
 import dev.catamaran.tool.rehearse.report.StepReport;
+import dev.catamaran.tool.rehearse.writers.ClientFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,8 +69,7 @@ class RehearsalTest {
                 LocalCluster.prepare(
                         launch, folder.resolve("homes"), PortAllocator.choose(3), List.of())) {
             cluster.led(fleet.addresses().get(0), fleet.addresses().get(1));
-            RehearsalSettings settings =
-                    new RehearsalSettings(base, 50, 0, folder.resolve("clients"));
+            RehearsalSettings settings = new RehearsalSettings(base, 50, 0, ClientFolder.PATH);
             RehearsalReport report = new Rehearsal(settings, fleet, lines::add).play(steps);
             running = Rehearsal.running(fleet).size();
             return report;

@@ -8,10 +8,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class NacosClientTest {
 
@@ -19,11 +17,9 @@ class NacosClientTest {
             "{\"name\":\"DEFAULT_GROUP@@s\",\"hosts\":[{\"ip\":\"10.0.0.1\",\"po"
                     .getBytes(StandardCharsets.UTF_8);
 
-    @TempDir private Path scratch;
-
     @Test
     void anAnswerThatAKilledMemberDidNotWriteToItsEndIsAFailedRead() throws Exception {
-        NacosClient.prepare(scratch);
+        NacosClient.prepare(ClientFolder.PATH);
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(

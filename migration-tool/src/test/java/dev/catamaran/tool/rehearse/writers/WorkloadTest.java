@@ -12,7 +12,6 @@ import dev.catamaran.history.History;
 import dev.catamaran.history.HistoryChecker;
 import dev.catamaran.history.Outcome;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,13 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The writers and readers against members that share one map, with and without faults. */
 @Tag("slow")
 class WorkloadTest {
-
-    @TempDir Path scratch;
 
     private final History history = new History();
     private FakeRegistry registry;
@@ -38,7 +34,7 @@ class WorkloadTest {
         registry = new FakeRegistry(3);
         load =
                 Workload.connect(
-                        new WorkloadSettings(registry.addresses(), 200, scratch),
+                        new WorkloadSettings(registry.addresses(), 200, ClientFolder.PATH),
                         history,
                         System::nanoTime,
                         member -> 1);
