@@ -10,7 +10,7 @@ mkdir -p target "$stage/bin" "$stage/libexec/server" "$stage/libexec/tool" "$sta
     "$stage/share/bash-completion/completions" "$stage/share/systemd"
 cp catamaran "$stage/bin"
 cp -R README.md README.zh-CN.md ARCHITECTURE.md CONTRIBUTING.md LICENSE docs "$stage"
-cp release/catamaran.service "$stage/share/systemd"
+cp release/*.service "$stage/share/systemd"
 cp -R "compat-server/target/compat-server-$1.jar" compat-server/target/lib \
     compat-server/target/classes/jvm.options "$stage/libexec/server"
 cp -R "migration-tool/target/migration-tool-$1.jar" migration-tool/target/lib "$stage/libexec/tool"

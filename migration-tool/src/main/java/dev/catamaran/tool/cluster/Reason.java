@@ -17,10 +17,13 @@ public record Reason(
 
     /** One line: the rule, the server concerned, what was seen and the remedy. */
     public String text() {
+        // the evidence of a hold begins with its rule
+        String seen =
+                evidence.startsWith(rule + ": ") ? evidence.substring(rule.length() + 2) : evidence;
         return rule
                 + (member == null ? "" : " (" + member + ")")
                 + ": "
-                + evidence
+                + seen
                 + (change == null || change.isEmpty() ? "" : ". Do: " + change);
     }
 }

@@ -85,7 +85,10 @@ public final class CatamaranTool implements Runnable {
         err.println(what(e));
         UnmatchedArgumentException.printSuggestions(e, err);
         Set<String> verbs = line.getSubcommands().keySet();
-        if (!verbs.isEmpty()) {
+        // a verb such as upgrade also runs by itself, and then its mistakes are of other kinds
+        if (!verbs.isEmpty()
+                && (e instanceof UnmatchedArgumentException
+                        || line.getCommandSpec().positionalParameters().isEmpty())) {
             err.println("Verbs: " + verbs.stream().collect(Collectors.joining(", ")));
         }
         err.println("See: " + line.getCommandSpec().qualifiedName() + " --help");

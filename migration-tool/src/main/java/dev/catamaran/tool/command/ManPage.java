@@ -53,6 +53,9 @@ final class ManPage {
         for (String paragraph : description) {
             if (paragraph.isEmpty()) {
                 macro(".PP");
+            } else if (paragraph.contains("  ")) {
+                // a row of a table
+                literal(List.of(paragraph));
             } else {
                 text(paragraph);
             }

@@ -8,6 +8,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +49,21 @@ final class UpgradeHomeCommand implements Callable<Integer> {
     private static final List<String> ACTIONS =
             List.of("for-catamaran", "for-nacos2", "for-nacos1", "pack", "unpack");
 
+    /** For the shell's completion. */
+    static final class Actions implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ACTIONS.iterator();
+        }
+    }
+
     @Spec private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "One of those above.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            completionCandidates = Actions.class,
+            description = "One of those above.")
     private String action = "";
 
     @Parameters(index = "1", paramLabel = "HOME", description = "The folder with conf and data.")

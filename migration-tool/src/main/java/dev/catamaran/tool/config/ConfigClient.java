@@ -8,8 +8,10 @@ import dev.catamaran.tool.live.ServerKind;
 import dev.catamaran.tool.live.ServerReply;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -104,6 +106,16 @@ public final class ConfigClient {
         throw new IOException(
                 "the configs of %s changed during each of %d listings. Try again"
                         .formatted(server.address(), MAX_LISTINGS));
+    }
+
+    /** The ids of the namespaces that hold configs, whether or not they are declared. */
+    public Set<String> namespacesInUse() throws IOException {
+        Set<String> ids = new HashSet<>();
+        ConfigPages pages = pagesOfAllNamespaces();
+        while (pages.hasNext()) {
+            pages.next().forEach(row -> ids.add(row.key().namespace()));
+        }
+        return ids;
     }
 
     /** Pages through all namespaces, also those that were deleted and still hold configs. */

@@ -50,6 +50,19 @@ public final class Namespaces {
         return Optional.of(parse(reply).orElseThrow(reply::unexpected));
     }
 
+    /** A listed namespace with its description, which the list of a 1.x server leaves out. */
+    public Namespace described(Namespace listed) throws IOException {
+        if (isV3 || !listed.description().isEmpty()) {
+            return listed;
+        }
+        ServerCall detail =
+                ServerCall.of("GET", V1).with("show", "all").with("namespaceId", listed.id());
+        return new Namespace(
+                listed.id(),
+                listed.name(),
+                server.call(detail).anyJson().path("namespaceDesc").asString(""));
+    }
+
     /** The ids of {@link #list()}. */
     public Optional<SortedSet<String>> listed() throws IOException {
         return list().map(Namespaces::ids);

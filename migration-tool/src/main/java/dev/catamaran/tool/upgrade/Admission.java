@@ -54,7 +54,7 @@ public final class Admission {
         Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
         List<ClusterState> last = new ArrayList<>();
         refuse(
-                "the cluster is not healthy",
+                "the cluster is not healthy, or cannot be read",
                 observer.poll(
                         "a healthy cluster",
                         limit,

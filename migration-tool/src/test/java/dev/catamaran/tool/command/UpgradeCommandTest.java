@@ -40,7 +40,9 @@ class UpgradeCommandTest {
         assertThat(run("upgrade")).isEqualTo(2);
         assertThat(run("upgrade", "rollback", folder.resolve("none.yaml").toString())).isEqualTo(2);
         assertThat(run("upgrade", file("soak:", "sook:"))).isEqualTo(2);
-        assertThat(said.toString()).contains("upgrade init", ", sook: unknown key");
+        assertThat(said.toString())
+                .contains("upgrade init", ", sook: unknown key")
+                .doesNotContain("Verbs:");
     }
 
     @Test

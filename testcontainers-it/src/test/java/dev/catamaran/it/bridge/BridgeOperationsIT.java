@@ -175,7 +175,9 @@ class BridgeOperationsIT {
                 "customNamespaceId",
                 "prod",
                 "namespaceName",
-                "Production");
+                "Production",
+                "namespaceDesc",
+                "Takes real orders");
         eventually("the client to connect")
                 .ignoreExceptions()
                 .untilAsserted(() -> application.registerEphemeral("mixed", "127.4.0.8", 80));
@@ -183,6 +185,17 @@ class BridgeOperationsIT {
         application.registerEphemeral(REFUSED_BY_1X, "127.4.0.4", 80);
         publish(older, "app.yaml", "v: 1");
         publish(older, "gone.yaml", "v: 1");
+        older.send(
+                "POST",
+                "/v1/cs/configs",
+                "tenant",
+                "configs-only",
+                "dataId",
+                "lone.yaml",
+                "group",
+                "DEFAULT_GROUP",
+                "content",
+                "v: 1");
         eventually("the lists to settle").until(() -> newer.ips("payments").size() == 1);
     }
 
@@ -229,6 +242,7 @@ class BridgeOperationsIT {
                             () ->
                                     newer.send("GET", "/v1/console/namespaces")
                                             .contains("Production"));
+            assertThat(newer.send("GET", "/v1/console/namespaces")).contains("Takes real orders");
         }
     }
 
@@ -311,6 +325,20 @@ class BridgeOperationsIT {
                         () ->
                                 configAtNew("app.yaml").equals("v: 1")
                                         && configAtNew("gone.yaml").equals("v: 1"));
+        eventually("the config of a namespace that nobody declared")
+                .ignoreExceptions()
+                .until(
+                        () ->
+                                newer.send(
+                                                "GET",
+                                                "/v1/cs/configs",
+                                                "tenant",
+                                                "configs-only",
+                                                "dataId",
+                                                "lone.yaml",
+                                                "group",
+                                                "DEFAULT_GROUP")
+                                        .equals("v: 1"));
         publish(older, "app.yaml", "v: " + NON_ASCII);
         older.send("DELETE", "/v1/cs/configs", "dataId", "gone.yaml", "group", "DEFAULT_GROUP");
         eventually("the changes")
@@ -407,10 +435,20 @@ class BridgeOperationsIT {
                                 .ends(3))
                 .contains("--only prdo/*/* matches no service");
         if (!newer.isV3()) {
-            publish(older, "late.yaml", "v: 1");
+            String[] late = {
+                "tenant",
+                "found-late",
+                "dataId",
+                "late.yaml",
+                "group",
+                "DEFAULT_GROUP",
+                "content",
+                "v: 1"
+            };
+            older.send("POST", "/v1/cs/configs", late);
             assertThat(verb("report", "nacos", "--quiet-for", "0", "--collect-for", "0").ends(3))
                     .contains("late.yaml is missing or outdated");
-            publish(newer, "late.yaml", "v: 1");
+            newer.send("POST", "/v1/cs/configs", late);
         }
         assertThat(verb("report", "nacos", "--quiet-for", "6").ends(0)).contains("Safe to stop");
         assertThat(verb("finish", "nacos", "--quiet-for", "0").ends(0))

@@ -9,6 +9,7 @@ import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.MariaDb;
+import dev.catamaran.it.server.Seat;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.ServerNode;
@@ -110,6 +111,7 @@ class StartupFiguresIT {
         try (ServerCluster cluster = ClusterPlan.of(kind, 3).prepare()) {
             try {
                 for (ServerNode node : cluster.nodes()) {
+                    kind.prepare(new Seat(node.home(), node.address(), node.members()));
                     Path conf = Files.createDirectories(node.home().resolve("conf"));
                     Files.write(conf.resolve("cluster.conf"), cluster.addresses());
                 }

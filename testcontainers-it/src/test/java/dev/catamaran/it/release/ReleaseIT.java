@@ -27,9 +27,12 @@ class ReleaseIT {
         assertThat(share.resolve("systemd/catamaran.service"))
                 .content()
                 .contains("catamaran serve");
+        assertThat(share.resolve("systemd/catamaran-companion.service"))
+                .content()
+                .contains("catamaran companion");
         assertThat(share.resolve("bash-completion/completions/catamaran"))
                 .content()
-                .contains("complete -F");
+                .contains("complete -F", "for-nacos2");
         assertThat(share.resolve("man/man1/catamaran-serve.1")).content().contains("\\-\\-address");
         assertThat(share.resolve("man/man1/catamaran-rebuild-plan.1")).isNotEmptyFile();
 

@@ -73,6 +73,13 @@ public final class ClusterPair implements AutoCloseable {
         member.namespaces().listed().ifPresent(namespaces::addAll);
     }
 
+    /** Adds the old cluster's namespaces that only its configs reveal. Reads every config. */
+    public void discoverByConfigs() throws IOException {
+        older().member().configs().namespacesInUse().stream()
+                .filter(id -> !id.isEmpty())
+                .forEach(namespaces::add);
+    }
+
     /**
      * Connects to both clusters and checks that they can be bridged.
      *
@@ -114,7 +121,7 @@ public final class ClusterPair implements AutoCloseable {
         if (newMember.kind().generation() == Generation.V1X
                 || oldMember.kind().generation() == Generation.V3X) {
             return Optional.of(
-                    "--old is %s and --new is %s, but old must be 1.1 to 2.x, and new 2.x or 3.x. Are they swapped?"
+                    "--old is %s and --new is %s, but old must be 1.1 to 2.x, and new 2.x or 3.x. Check whether they are swapped"
                             .formatted(oldMember.kind(), newMember.kind()));
         }
         return Optional.empty();

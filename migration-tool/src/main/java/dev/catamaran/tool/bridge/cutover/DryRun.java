@@ -91,7 +91,7 @@ public record DryRun(int services, List<Change> changes, List<String> problems) 
         }
         lines.addAll(problems);
         lines.add(
-                "%d services, %d writes, %d problems. Nothing was written."
+                "Services: %d, writes: %d, problems: %d. Nothing was written."
                         .formatted(services, changes.size(), problems.size()));
         return lines;
     }

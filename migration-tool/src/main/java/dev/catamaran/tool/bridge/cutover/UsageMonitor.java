@@ -150,7 +150,7 @@ public final class UsageMonitor {
                         write.action() == CopyWrite.Action.WITHDRAW ? "a stale" : "no current";
                 (write.copy().ephemeral() ? notes : blockers)
                         .add(
-                                "%s %s has %s copy in %s. Check that the bridge runs, and read its log"
+                                "%s %s has %s copy in %s. If this lasts over three minutes, check that the bridge runs, and read its log"
                                         .formatted(
                                                 service.key(),
                                                 write.copy().key().address(),
@@ -215,6 +215,7 @@ public final class UsageMonitor {
         BridgedServer member = pair.older().member();
         List<ConfigKey> keys = new ArrayList<>();
         if (member.servesConfigs()) {
+            pair.discoverByConfigs();
             Set<String> ids = new TreeSet<>(pair.namespaces());
             // the default namespace has the empty id; 'public' may be a separate one
             pair.namespaces().forEach(id -> ids.add(ServiceFilter.configNamespace(id)));

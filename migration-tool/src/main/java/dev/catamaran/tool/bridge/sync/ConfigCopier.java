@@ -33,6 +33,7 @@ public final class ConfigCopier {
     private static final String DUBBO_MAPPING_GROUP = "mapping";
     private static final long MIN_PAUSE_MILLIS = 2_000;
     private static final long MAX_PAUSE_MILLIS = 60_000;
+    private static final long DISCOVERY_MILLIS = 60_000;
 
     private record Copied(String group, String dataId, String md5) {}
 
@@ -51,6 +52,7 @@ public final class ConfigCopier {
     private final ClusterPair pair;
     private final boolean deletes;
     private long dueAt;
+    private long discoveryAt;
     private long listingMillis;
 
     ConfigCopier(BridgeContext context, boolean deletes) {
@@ -62,6 +64,7 @@ public final class ConfigCopier {
     /** What a bridge would do with each config that differs. Writes nothing. */
     public static Map<ConfigKey, ConfigAction> preview(ClusterPair pair) throws IOException {
         Map<ConfigKey, ConfigAction> actions = new LinkedHashMap<>();
+        pair.discoverByConfigs();
         for (String namespace : pair.namespaces()) {
             Digests digests = digests(pair, namespace);
             for (ConfigKey key : keys(pair, digests)) {
@@ -105,6 +108,7 @@ public final class ConfigCopier {
                 || !pair.newer().hold().isAnswering()) {
             return;
         }
+        discoverIfDue();
         listingMillis = 0;
         for (String namespace : pair.namespaces()) {
             try {
@@ -116,6 +120,18 @@ public final class ConfigCopier {
         dueAt =
                 BridgeContext.now()
                         + Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, 4 * listingMillis));
+    }
+
+    private void discoverIfDue() {
+        if (BridgeContext.now() < discoveryAt) {
+            return;
+        }
+        try {
+            pair.discoverByConfigs();
+        } catch (IOException e) {
+            tell("the configs of undeclared namespaces", "may be missed", e);
+        }
+        discoveryAt = BridgeContext.now() + DISCOVERY_MILLIS;
     }
 
     private void copy(String namespace) throws IOException {

@@ -31,9 +31,9 @@ public final class MetricsServer implements AutoCloseable {
             throws IOException {
         this.bridge = bridge;
         server = HttpServer.create(address, 0);
-        gauge("active", status -> status.active() ? 1 : 0);
-        gauge("services", BridgeStatus::services);
-        gauge("problems", BridgeStatus::problems);
+        gauge("active", "1 if this bridge writes, 0 on standby", status -> status.active() ? 1 : 0);
+        gauge("services", "Services known in either cluster", BridgeStatus::services);
+        gauge("problems", "Services that cannot be bridged as they are", BridgeStatus::problems);
         register(pair.older(), BridgeStatus::oldCluster);
         register(pair.newer(), BridgeStatus::newCluster);
         server.createContext("/metrics", this::scrape);
@@ -43,18 +43,37 @@ public final class MetricsServer implements AutoCloseable {
 
     private void register(BridgedCluster cluster, Function<BridgeStatus, BridgeStatus.Side> side) {
         String[] tags = {"cluster", cluster.side()};
-        gauge("up", status -> side.apply(status).answering() ? 1 : 0, tags);
-        gauge("holding", status -> side.apply(status).holding() ? 1 : 0, tags);
-        gauge("copies", status -> side.apply(status).copies(), tags);
-        gauge("held", status -> side.apply(status).held(), tags);
-        gauge("pending", status -> side.apply(status).pending(), tags);
+        gauge(
+                "up",
+                "1 if the cluster answers",
+                status -> side.apply(status).answering() ? 1 : 0,
+                tags);
+        gauge(
+                "holding",
+                "1 while the removal of the copies of its instances waits",
+                status -> side.apply(status).holding() ? 1 : 0,
+                tags);
+        gauge("copies", "Copies in the cluster", status -> side.apply(status).copies(), tags);
+        gauge(
+                "held",
+                "Copies in the cluster whose removal waits",
+                status -> side.apply(status).held(),
+                tags);
+        gauge(
+                "pending",
+                "Writes that the lists of the cluster do not show yet",
+                status -> side.apply(status).pending(),
+                tags);
         FunctionCounter.builder("catamaran.bridge.calls", cluster, BridgedCluster::calls)
+                .description("Naming calls sent to the cluster")
                 .tags(tags)
                 .register(registry);
     }
 
-    private void gauge(String name, ToDoubleFunction<BridgeStatus> value, String... tags) {
+    private void gauge(
+            String name, String help, ToDoubleFunction<BridgeStatus> value, String... tags) {
         Gauge.builder("catamaran.bridge." + name, () -> value.applyAsDouble(bridge.status()))
+                .description(help)
                 .tags(tags)
                 .register(registry);
     }

@@ -31,14 +31,14 @@ final class NamespaceCopier {
         try {
             Namespaces target = pair.newer().member().namespaces();
             Optional<SortedSet<String>> present = target.listed();
-            for (Namespace namespace :
-                    pair.older().member().namespaces().list().orElse(List.of())) {
+            Namespaces source = pair.older().member().namespaces();
+            for (Namespace namespace : source.list().orElse(List.of())) {
                 String id = namespace.id();
                 if (present.isPresent()
                         && pair.filter().includesNamespace(id)
                         && !handled.contains(id)
                         && !present.get().contains(id)) {
-                    Optional<String> refusal = target.create(namespace);
+                    Optional<String> refusal = target.create(source.described(namespace));
                     if (refusal.isPresent()) {
                         tell("namespace " + id + " is", refusal.get());
                         continue;

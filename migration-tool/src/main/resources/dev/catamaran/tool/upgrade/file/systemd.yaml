@@ -5,9 +5,7 @@
 #   asks for no password, finds Java 17 and may write /backup; mysqldump's host and login in ~/.my.cnf;
 #   the release's unit catamaran, with CATAMARAN_HOME=/opt/nacos, CATAMARAN_ADDRESS and
 #   CATAMARAN_CONFIG_UPSTREAM=http://COMPANION in /etc/default/catamaran;
-#   and on the companion's node a unit catamaran-companion of your own, which runs
-#     catamaran companion --nacos /opt/nacos2 --home /opt/nacos --address COMPANION --start
-#   with an empty /opt/nacos-companion that the servers' user owns, or another --companion-home.
+#   and on the companion's node the release's unit catamaran-companion, set up as its head says.
 # Units are enabled and disabled too, so that a reboot starts the right server.
 # ssh hands its arguments to a shell on the node: quote paths with spaces twice.
 commands:
