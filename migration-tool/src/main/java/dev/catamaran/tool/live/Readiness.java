@@ -30,6 +30,9 @@ final class Readiness {
             ", so it may not show all records. Name another server of the cluster, or find the"
                     + " cause (catamaran doctor), or stop the servers and name their homes";
 
+    /** A race at its start can leave a group of Nacos without any report, for good. */
+    private static final String STANDALONE_ADVICE = ". If it is a standalone server, restart it";
+
     /**
      * Why the server's lists cannot be trusted.
      *
@@ -129,9 +132,11 @@ final class Readiness {
                 leaderless.add(name);
             }
         }
-        return leaderless.isEmpty()
-                ? Optional.empty()
-                : notReady("has elected no raft leader for " + String.join(", ", leaderless));
+        if (leaderless.isEmpty()) {
+            return Optional.empty();
+        }
+        String what = " has elected no raft leader for " + String.join(", ", leaderless);
+        return Optional.of(new Doubt(server.address() + what + ADVICE + STANDALONE_ADVICE, true));
     }
 
     /**

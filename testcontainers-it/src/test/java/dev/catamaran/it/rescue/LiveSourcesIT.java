@@ -78,7 +78,15 @@ class LiveSourcesIT {
             throws IOException {
         String url = "http://" + to.node(0).address();
         String[] migrate = {"migrate", "--from", source, "--to", url, "--api", stage.api()};
-        expect(tool, "every record was read back", migrate);
+        Tool.Ended first = tool.run(migrate);
+        if (first.text().contains("If it is a standalone server, restart it")) {
+            to.node(0).restart();
+            to.awaitUp();
+            LiveClusters.awaitSteady(to);
+            first = tool.run(migrate);
+        }
+        assertThat(first.exit()).as(first.text()).isZero();
+        assertThat(first.text()).contains("every record was read back");
         expect(tool, "0 done, 0 needed", migrate);
         return url;
     }
