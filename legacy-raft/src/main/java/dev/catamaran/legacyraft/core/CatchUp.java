@@ -1,9 +1,7 @@
 package dev.catamaran.legacyraft.core;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,7 +12,6 @@ final class CatchUp {
 
     final long ballot;
     final Beat target;
-    final Map<String, Datum> fetched;
     final List<Long> replyIds;
     final long replyByMs;
 
@@ -23,13 +20,16 @@ final class CatchUp {
 
     Set<String> asked = Set.of();
 
+    /** Immutable, because every step copies this object and a fetch may bring all records. */
+    KeyMap<Datum> fetched;
+
     /** The target's items before this index are held or fetched. */
     int done;
 
-    CatchUp(long ballot, Beat target, Map<String, Datum> fetched, long replyId, long replyByMs) {
+    CatchUp(long ballot, Beat target, KeyMap<Datum> fetched, long replyId, long replyByMs) {
         this.ballot = ballot;
         this.target = target;
-        this.fetched = new HashMap<>(fetched);
+        this.fetched = fetched;
         this.replyIds = new ArrayList<>(List.of(replyId));
         this.replyByMs = replyByMs;
     }
@@ -37,7 +37,7 @@ final class CatchUp {
     private CatchUp(CatchUp other) {
         this.ballot = other.ballot;
         this.target = other.target;
-        this.fetched = new HashMap<>(other.fetched);
+        this.fetched = other.fetched;
         this.replyIds = new ArrayList<>(other.replyIds);
         this.replyByMs = other.replyByMs;
         this.fetchId = other.fetchId;

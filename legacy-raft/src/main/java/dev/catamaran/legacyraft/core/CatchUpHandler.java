@@ -3,7 +3,6 @@ package dev.catamaran.legacyraft.core;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ final class CatchUpHandler {
             context.catchUp = running.goingTo(beat, replyId, context.nowMs + REPLY_WITHIN_MS);
             return;
         }
-        Map<String, Datum> fetched = running == null ? Map.of() : running.fetched;
+        KeyMap<Datum> fetched = running == null ? KeyMap.empty() : running.fetched;
         context.dropCatchUp();
         context.catchUp =
                 new CatchUp(
@@ -52,14 +51,16 @@ final class CatchUpHandler {
         }
         for (Datum datum : arrived.datums()) {
             if (running.asked.contains(datum.key())) {
-                running.fetched.put(datum.key(), datum);
+                running.fetched = running.fetched.with(datum.key(), datum);
             }
         }
         Set<String> asked = running.asked;
+        List<Beat.Item> items = running.target.items();
         boolean all =
-                running.target.items().stream()
+                items.subList(running.done, items.size()).stream()
                         .filter(item -> asked.contains(item.key()))
-                        .allMatch(item -> matches(running.fetched.get(item.key()), item));
+                        .limit(asked.size())
+                        .allMatch(item -> matches(running.fetched, item));
         if (all) {
             goOn(context, running);
         } else {
@@ -102,8 +103,7 @@ final class CatchUpHandler {
         List<String> missing = new ArrayList<>();
         List<Beat.Item> items = running.target.items();
         for (Beat.Item item : items.subList(running.done, items.size())) {
-            if (!matches(running.fetched.get(item.key()), item)
-                    && !matches(held.datums().get(item.key()).orElse(null), item)) {
+            if (!matches(running.fetched, item) && !matches(held.datums(), item)) {
                 missing.add(item.key());
                 if (missing.size() == BATCH) {
                     break;
@@ -131,8 +131,8 @@ final class CatchUpHandler {
         Tombstones tombstones = held.tombstones();
         for (Beat.Item item : running.target.items()) {
             listed.add(item.key());
-            if (!matches(held.datums().get(item.key()).orElse(null), item)) {
-                Datum datum = Optional.ofNullable(running.fetched.get(item.key())).orElseThrow();
+            if (!matches(held.datums(), item)) {
+                Datum datum = running.fetched.get(item.key()).orElseThrow();
                 puts.add(datum);
                 datums = datums.with(item.key(), datum);
                 tombstones = tombstones.without(item.key());
@@ -184,7 +184,8 @@ final class CatchUpHandler {
         return beat.peer().pledge().orElseThrow().position();
     }
 
-    private static boolean matches(@Nullable Datum datum, Beat.Item item) {
+    private static boolean matches(KeyMap<Datum> datums, Beat.Item item) {
+        Datum datum = datums.get(item.key()).orElse(null);
         return datum != null
                 && datum.timestamp() == item.timestamp()
                 && datum.position().equals(item.position());

@@ -269,6 +269,12 @@ class MirrorFiguresIT {
             ManyServices.write(cluster.homes(), INSTANCES / EACH, EACH);
             long started = System.nanoTime();
             cluster.start();
+            await().atMost(LONG)
+                    .until(
+                            () ->
+                                    cluster.addresses().stream()
+                                            .anyMatch(member -> answers(api, member)));
+            long answered = System.nanoTime();
             for (ServerNode node : cluster.nodes()) {
                 // each takes over the files of 1.x first
                 node.awaitUp(LONG);
@@ -279,7 +285,11 @@ class MirrorFiguresIT {
                     await().atMost(LONG).until(() -> beside.register(connection));
                 }
             }
-            row("first start on these homes | writes after %d ms", ms(System.nanoTime() - started));
+            long writable = System.nanoTime();
+            row(
+                    "first start on these homes | a member answers after %d ms, all take writes %d"
+                            + " ms later",
+                    ms(answered - started), ms(writable - answered));
             SteadyWrites writes = SteadyWrites.start(beside, seats(cluster), 20);
             long ordered;
             long equal;
@@ -305,6 +315,15 @@ class MirrorFiguresIT {
                     INSTANCES * 1e9 / (equal - ordered));
             row("— before it | %s", writes.between(ordered - BEFORE.toNanos() / 2, ordered));
             row("— in it | %s", writes.between(ordered, equal));
+        }
+    }
+
+    private static boolean answers(MemberApi api, String member) {
+        try {
+            api.status(member);
+            return true;
+        } catch (IOException starting) {
+            return false;
         }
     }
 
