@@ -36,6 +36,12 @@ final class GroupLogs {
     static {
         RocksDB.loadLibrary();
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options());
+        // JRaft's Bloom filter takes 16 MB in each of ten memtables, for logs that are read in
+        // order
+        StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
+                RocksDBLogStorage.class,
+                StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions()
+                        .setMemtablePrefixBloomSizeRatio(0));
     }
 
     private GroupLogs() {}
