@@ -41,6 +41,9 @@ final class Lease {
     /** When a Nacos server last listed it as healthy. */
     long vouchedAt = NEVER;
 
+    /** When its Nacos owner first left it out after the last sign of life. */
+    long omittedAt = NEVER;
+
     long unhealthyAt;
 
     /** When it will end or, once it has, when it did. */

@@ -381,7 +381,10 @@ final class LeaseExchange {
         return lease;
     }
 
-    /** Takes a heartbeat that another member heard, unless it is older than the lease's end. */
+    /**
+     * Takes a heartbeat that another member heard, unless it is older than the lease's end or its
+     * removal by a Nacos owner.
+     */
     private void renew(Lease lease, long at) {
         boolean counts =
                 switch (lease.state) {
@@ -390,7 +393,7 @@ final class LeaseExchange {
                     case DROPPED -> at > lease.expiresAt + SLACK_MS;
                     case CLOSING, CLOSED, DEREGISTERED -> false;
                 };
-        if (counts) {
+        if (counts && at > lease.omittedAt) {
             timers.renew(lease, at);
         }
     }

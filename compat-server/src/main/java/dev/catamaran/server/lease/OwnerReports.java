@@ -24,6 +24,9 @@ public final class OwnerReports {
     /** Time for a Nacos server to notice a member that has started, and to report to it. */
     private static final long FIRST_REPORT_MS = 30_000;
 
+    /** A Nacos server reports a change this long after it happened. */
+    private static final long SYNC_DELAY_MS = 1_000;
+
     private final LeaseStore store;
     private final LeaseExchange exchange;
 
@@ -133,7 +136,10 @@ public final class OwnerReports {
             } else if (lease.member.isEmpty() && lease.state == LeaseState.ACTIVE) {
                 store.setState(lease, LeaseState.CLOSING);
                 lease.expiresAt =
-                        store.now + (unsettled ? LeaseTable.RECONNECT_MS : LeaseTable.LINGER_MS);
+                        store.now
+                                + (unsettled
+                                        ? LeaseTable.RECONNECT_MS
+                                        : LeaseTable.LINGER_MS - SYNC_DELAY_MS);
             }
         }
     }
@@ -238,6 +244,9 @@ public final class OwnerReports {
             return false;
         }
         if (lease.beats() && unsettled && lease.instance.healthy()) {
+            if (lease.omittedAt < lease.evidenceAt()) {
+                lease.omittedAt = store.now;
+            }
             lease.expiresAt = Math.min(lease.expiresAt, store.now + GRACE_MS);
             lease.unhealthyAt = Math.max(lease.unhealthyAt, lease.expiresAt);
             return false;

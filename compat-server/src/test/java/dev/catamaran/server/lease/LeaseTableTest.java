@@ -186,6 +186,39 @@ class LeaseTableTest {
         assertThat(state()).isEqualTo("gone");
     }
 
+    @ParameterizedTest
+    @CsvSource({"4000, gone", "8000, healthy"})
+    void onlyAHeartbeatAfterANacosOwnersRemovalUndoesIt(long heardAt, String expected) {
+        LeaseTable peer = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        peer.exchange().setPeers(List.of("a"));
+        peer.register(plain(80));
+        table.exchange().receive(peer.exchange().nextBatch("a", true, false), true);
+        pass(6_000);
+        table.reports().service(NACOS, ORDERS, List.of(), true);
+        pass(4_000);
+
+        peer.advance(heardAt, heardAt);
+        peer.beat(KEY, false);
+        peer.advance(now, now);
+        table.exchange().receive(peer.exchange().nextBatch("a", true, false), true);
+        pass(11_250);
+
+        assertThat(state()).isEqualTo(expected);
+    }
+
+    @Test
+    void aConnectionThatNacosReportsClosedLingersFiveSecondsFromItsEnd() {
+        table.reports().client("from-nacos", "c", List.of(plain(80)), false);
+        // Nacos reports it a second later
+        pass(1_000);
+        table.reports().disconnected("c", false);
+
+        pass(3_750);
+        assertThat(state()).isEqualTo("healthy");
+        pass(250);
+        assertThat(state()).isEqualTo("gone");
+    }
+
     @Test
     void theEchoOfAProxiedConnectionIsNoLeaseButAnEditInItIsAnOverride() {
         nacosOwns = true;

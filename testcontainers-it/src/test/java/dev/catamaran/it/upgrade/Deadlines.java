@@ -56,7 +56,13 @@ final class Deadlines {
         boolean distrusted =
                 run.nacosRan(ended, ended)
                         && changesDuring(ended - DISTRUST_WINDOW_MS, visible(ended));
-        return distrusted ? ended + DISTRUSTED_REMOVAL_MS : visible(ended);
+        if (distrusted) {
+            return ended + DISTRUSTED_REMOVAL_MS;
+        }
+        // The application exits at once, and Nacos 2.x then reports only the closed connection.
+        boolean reportedAsClosed =
+                instance.holder() == Holder.CONNECTION && run.ran(Role.NACOS_2, ended, ended);
+        return reportedAsClosed ? ended + CLOSED_CONNECTION_MS : visible(ended);
     }
 
     private long expired(Lifetime instance, long died) {

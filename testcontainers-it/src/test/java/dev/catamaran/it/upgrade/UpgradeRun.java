@@ -134,6 +134,10 @@ final class UpgradeRun implements AutoCloseable {
                         login);
         applications.add(started);
         started.run(background);
+        if (servers.stream().allMatch(one -> one.role() == Role.NACOS_1)) {
+            // Nacos 1.x by itself can lose an edit that follows the registration closely
+            idle(Duration.ofSeconds(3));
+        }
         started.setEnabled(false, servers.get(server).api());
     }
 
