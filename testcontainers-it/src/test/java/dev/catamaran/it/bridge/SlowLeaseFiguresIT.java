@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("figures")
 class SlowLeaseFiguresIT {
 
-    private static final int MOST = Integer.getInteger("catamaran.it.instances", 20_000);
+    private static final int MOST = Integer.getInteger("catamaran.it.instances", 4_000);
     private static final Duration RENEWAL = Duration.ofSeconds(50);
     private static final String TIMEOUTS =
             "{\"preserved.heart.beat.timeout\":\"170000\",\"preserved.ip.delete.timeout\":\"170000\"}";

@@ -3,6 +3,7 @@ package dev.catamaran.it.raft;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /**
  * The HTTP calls of a 1.x client for numbered ephemeral instances, which are dealt out to the
@@ -16,8 +17,14 @@ final class EphemeralRequests {
 
     private final int services;
     private final String metadata;
+    private final IntUnaryOperator host;
 
     private EphemeralRequests(int services, String metadata) {
+        this(services, metadata, IntUnaryOperator.identity());
+    }
+
+    private EphemeralRequests(int services, String metadata, IntUnaryOperator host) {
+        this.host = host;
         this.services = services;
         this.metadata = URLEncoder.encode("{" + metadata + "}", StandardCharsets.UTF_8);
     }
@@ -34,6 +41,19 @@ final class EphemeralRequests {
                 LABEL
                         + ",\"preserved.heart.beat.timeout\":\"170000\""
                         + ",\"preserved.ip.delete.timeout\":\"180000\"");
+    }
+
+    /**
+     * Instances that need no heartbeats, on as many addresses as there are services. Nacos 2.x
+     * verifies each address with its peers every 5 s, and two cores bear only some thousands.
+     */
+    static EphemeralRequests lastingOnSharedAddresses(int services) {
+        return new EphemeralRequests(
+                services,
+                LABEL
+                        + ",\"preserved.heart.beat.timeout\":\"900000\""
+                        + ",\"preserved.ip.delete.timeout\":\"900000\"",
+                instance -> (instance + instance / services) % services);
     }
 
     String service(int number) {
@@ -77,7 +97,7 @@ final class EphemeralRequests {
     private String identity(int instance) {
         return serviceParameter(instance)
                 + "&ephemeral=true&clusterName=DEFAULT&port=80&ip="
-                + ip(instance);
+                + ip(host.applyAsInt(instance));
     }
 
     private String serviceParameter(int number) {

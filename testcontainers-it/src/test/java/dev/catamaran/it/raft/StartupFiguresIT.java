@@ -53,7 +53,7 @@ class StartupFiguresIT {
                     "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
                     "--add-opens=java.base/java.util=ALL-UNNAMED");
 
-    private final EphemeralRequests requests = EphemeralRequests.withLongTimeouts(SERVICES);
+    private final EphemeralRequests requests = EphemeralRequests.lastingOnSharedAddresses(SERVICES);
 
     @TempDir Path folder;
 
@@ -126,6 +126,9 @@ class StartupFiguresIT {
                 cluster.nodes().forEach(StartupFiguresIT::awaitWrite);
                 double readySeconds = (System.nanoTime() - begun) / 1e9;
                 double idleMb = residentMbAfterRest(servers);
+                System.err.printf(
+                        "%s is ready after %.1f s, with %.0f MB%n",
+                        kind.title(), readySeconds, idleMb);
                 register(cluster.addresses());
                 Figures figures = new Figures(readySeconds, idleMb, residentMbAfterRest(servers));
                 System.err.println("FIGURE " + kind.title() + ": " + figures);
