@@ -134,6 +134,8 @@ class BridgeFiguresIT {
                     });
         }
         for (String service : SERVICES.subList(0, PROBES)) {
+            // the removal of a service's last instance would wait for 5 s
+            atNew.registerEphemeral(service, "127.5.2.1", 80);
             atOld.subscribe(service, instances -> toOld.onList(service, addresses(instances)));
         }
     }

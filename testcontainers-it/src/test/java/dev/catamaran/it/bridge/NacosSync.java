@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -27,10 +28,12 @@ final class NacosSync implements AutoCloseable {
     private final MariaDb database;
     private final Process process;
     private final String root;
+    private final Path log;
     private final HttpClient http = HttpClient.newHttpClient();
 
     NacosSync(Path jar, Path folder) throws IOException {
         database = MariaDb.start();
+        log = folder.resolve("nacos-sync.log");
         // any database will do: nacos-sync creates its own tables
         Map<String, String> login = Registry.supplied(2).nacos().on(database).settings();
         int port;
@@ -50,13 +53,17 @@ final class NacosSync implements AutoCloseable {
                                 "-jar",
                                 jar.toAbsolutePath().toString(),
                                 "--server.address=127.0.0.1",
+                                // its distribution has these in a file beside the jar
+                                "--spring.jpa.hibernate.ddl-auto=update",
+                                "--spring.jpa.properties.hibernate.dialect=org.hibernate.dialect.MySQL5Dialect",
+                                "--spring.cloud.discovery.enabled=false",
                                 "--server.port=" + port,
                                 "--spring.datasource.url=" + login.get("db.url.0"),
                                 "--spring.datasource.username=" + login.get("db.user"),
                                 "--spring.datasource.password=" + login.get("db.password"))
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("nacos-sync.log").toFile())
+                        .redirectOutput(log.toFile())
                         .start();
     }
 
@@ -69,6 +76,11 @@ final class NacosSync implements AutoCloseable {
                 await("nacos-sync to start")
                         .atMost(Duration.ofMinutes(3))
                         .pollInterval(Duration.ofSeconds(1))
+                        .failFast(
+                                () ->
+                                        assertThat(process.isAlive())
+                                                .as(Files.readString(log))
+                                                .isTrue())
                         .ignoreExceptions()
                         .until(() -> cluster("old", from), id -> !id.isEmpty());
         String target = cluster("new", to);
