@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,18 +172,15 @@ class StartupFiguresIT {
         }
         for (String address : addresses) {
             try (LoadConnection connection = new LoadConnection(address)) {
-                await().atMost(Duration.ofMinutes(1))
-                        .until(
-                                () ->
-                                        IntStream.range(0, SERVICES)
-                                                .allMatch(
-                                                        service ->
-                                                                requests.countHealthy(
-                                                                                connection, service)
-                                                                        .equals(
-                                                                                Optional.of(
-                                                                                        INSTANCES
-                                                                                                / SERVICES))));
+                for (int service = 0; service < SERVICES; service++) {
+                    int next = service;
+                    await().atMost(LIMIT)
+                            .pollInSameThread()
+                            .pollDelay(Duration.ZERO)
+                            .until(
+                                    () -> requests.countHealthy(connection, next),
+                                    Optional.of(INSTANCES / SERVICES)::equals);
+                }
             }
         }
     }
