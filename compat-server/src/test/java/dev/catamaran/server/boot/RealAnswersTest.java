@@ -1,6 +1,7 @@
 package dev.catamaran.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -142,7 +144,12 @@ class RealAnswersTest {
     }
 
     @Test
-    void tellsInWordsWhetherItsRaftGroupsAreWell() throws Exception {
+    void tellsInWordsWhetherItsRaftGroupsAreWell() {
+        // an entry is committed a moment before it is applied, and the groups elect one by one
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(RealAnswersTest::assertGroupsAreWell);
+    }
+
+    private static void assertGroupsAreWell() throws Exception {
         JsonNode raft = member.get("/catamaran/v1/raft");
 
         assertThat(raft.path("answer").asString())
