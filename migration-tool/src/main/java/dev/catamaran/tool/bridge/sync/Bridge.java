@@ -156,11 +156,17 @@ public final class Bridge implements AutoCloseable {
         services.compute(
                 key,
                 (same, known) -> {
-                    BridgedService service =
-                            known == null ? new BridgedService(context, key) : known;
+                    BridgedService service = known == null ? newService(key) : known;
                     service.changed();
                     return service;
                 });
+    }
+
+    private BridgedService newService(ServiceKey key) {
+        return new BridgedService(
+                context,
+                key,
+                source -> (source.equals(pair.older()) ? oldWatcher : newWatcher).copied(key));
     }
 
     private void tick() {
@@ -175,7 +181,7 @@ public final class Bridge implements AutoCloseable {
             active = !active;
             context.notices().say(active ? "this bridge is active" : "this bridge stands by");
             // what was known before a pause is outdated: adopt all copies anew
-            services.replaceAll((key, before) -> new BridgedService(context, key));
+            services.replaceAll((key, before) -> newService(key));
         }
         if (active) {
             long now = BridgeContext.now();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 
 /**
  * One service: reads it in both clusters, has both directions planned, and knows when it is due.
@@ -16,7 +17,7 @@ final class BridgedService {
 
     private static final long READ_RETRY_MILLIS = 5_000;
 
-    /** A value that changes and changes back between two sweeps may have been copied meanwhile. */
+    /** A value that keeps changing back and forth can elude the sweeps, so it is read again. */
     private static final long AFTER_WRITE_MILLIS = 30_000;
 
     private static final long AT_REST_MILLIS = 300_000;
@@ -25,6 +26,7 @@ final class BridgedService {
     private final ServiceKey key;
     private final InstanceCopier toNew;
     private final InstanceCopier toOld;
+    private final Consumer<BridgedCluster> copiedFrom;
     private long dueAt;
     private boolean running;
     private boolean adopted;
@@ -33,7 +35,13 @@ final class BridgedService {
     private volatile boolean unreadable;
     private volatile boolean absent;
 
-    BridgedService(BridgeContext context, ServiceKey key) {
+    /**
+     * Reads nothing yet.
+     *
+     * @param copiedFrom takes the source of each round of writes
+     */
+    BridgedService(BridgeContext context, ServiceKey key, Consumer<BridgedCluster> copiedFrom) {
+        this.copiedFrom = copiedFrom;
         this.context = context;
         this.key = key;
         toNew = new InstanceCopier(context, key, context.pair().toNew());
@@ -118,8 +126,11 @@ final class BridgedService {
         next = Math.min(next, toNew.write(older.get(), newer.get(), readAt));
         next = Math.min(next, toOld.write(newer.get(), older.get(), readAt));
         long now = BridgeContext.now();
-        if (hasWrites) {
-            wroteAt = now;
+        for (InstanceCopier copier : copiers()) {
+            if (!copier.plan().writes().isEmpty()) {
+                wroteAt = now;
+                copiedFrom.accept(copier.direction().source());
+            }
         }
         long rest = now - wroteAt < AFTER_WRITE_MILLIS ? AFTER_WRITE_MILLIS : AT_REST_MILLIS;
         return Math.min(next, now + ThreadLocalRandom.current().nextLong(rest, rest * 3 / 2));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ final class ChangePoller {
 
     private static final long POLL_MILLIS = 1_000;
     private static final long MAX_SWEEP_PAUSE_MILLIS = 30_000;
-    private static final int SWEEP_PAUSE_PER_DURATION = 8;
+    private static final int SWEEP_PAUSE_PER_DURATION = 4;
     private static final long REFUSED_RETRY_MILLIS = 10_000;
 
     private final BridgeContext context;
@@ -40,6 +41,7 @@ final class ChangePoller {
     private final Consumer<ServiceKey> changed;
     private final Map<String, Map<ServiceKey, Summary>> listings = new HashMap<>();
     private final Map<String, Long> retryAt = new HashMap<>();
+    private final Set<ServiceKey> copiedSinceSweep = ConcurrentHashMap.newKeySet();
     private long pollAt;
     private long sweepAt;
     private boolean holdingAfterDrop;
@@ -66,6 +68,14 @@ final class ChangePoller {
     /** Whether a service can move to a member that has not heard its heartbeats. */
     boolean losesHeartbeats() {
         return distroOf1x && members.size() != 1;
+    }
+
+    /**
+     * Has the next sweep report a service that was just copied from this cluster. A value may have
+     * changed, been copied and changed back, and then two sweeps would look the same.
+     */
+    void copied(ServiceKey key) {
+        copiedSinceSweep.add(key);
     }
 
     /** Looks for new namespaces and for a change of the member list. */
@@ -118,6 +128,10 @@ final class ChangePoller {
         long start = BridgeContext.now();
         boolean sweep = start >= sweepAt;
         Set<ServiceKey> different = new HashSet<>();
+        if (sweep) {
+            different.addAll(copiedSinceSweep);
+            different.forEach(copiedSinceSweep::remove);
+        }
         try {
             listAll(sweep, different);
             // before any service is planned, so that a sudden drop removes nothing
