@@ -116,6 +116,7 @@ final class LiveMember implements AutoCloseable {
                             send("POST", "/catamaran/v1/phase", order);
                             return at(phase);
                         });
+        awaitPhaseConfirmed();
     }
 
     private boolean at(String phase) throws Exception {

@@ -111,9 +111,12 @@ class OperatedMemberTest {
         String empty = "/nacos/v1/ns/service?serviceName=unused&protectThreshold=0.5";
         assertThat(member.send("POST", empty, "")).isEqualTo("200 ok");
         String dry = "{\"to\":\"JRAFT\",\"dryRun\":true}";
-        await().until(() -> member.send("POST", PHASE, dry).contains("WOULD_MOVE"));
 
-        String answer = member.send("POST", PHASE, dry);
+        String answer =
+                await().atMost(Duration.ofSeconds(60))
+                        .until(
+                                () -> member.send("POST", PHASE, dry),
+                                text -> text.contains("WOULD_MOVE"));
         JsonNode plan = JsonMapper.shared().readTree(answer.substring("200 ".length()));
         assertThat(plan.path("plan")).hasSize(4);
         assertThat(plan.path("plan").get(3).asString())
