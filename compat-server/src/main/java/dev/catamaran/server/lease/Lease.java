@@ -67,6 +67,11 @@ final class Lease {
         return Math.max(provedAt, vouchedAt);
     }
 
+    /** Whether a Nacos server has removed it, and there has been no sign of life since. */
+    boolean isOmitted() {
+        return omittedAt != NEVER && omittedAt >= evidenceAt();
+    }
+
     /** The instance with the operator's override. */
     InstanceRecord effective() {
         return slot.effective(instance);

@@ -52,7 +52,8 @@ public final class LeaseTable {
      * @param client its holder; see {@link ClientIds}
      * @param member the Catamaran member that holds its connection; empty for other holders
      * @param instance the instance with the operator's override
-     * @param confirmed false while it only lingers for a connection that is gone
+     * @param confirmed false while it only lingers for a connection that is gone, or after a Nacos
+     *     server has removed it
      */
     public record Held(String client, String member, InstanceRecord instance, boolean confirmed) {}
 
@@ -362,7 +363,7 @@ public final class LeaseTable {
                 lease.client,
                 lease.member,
                 lease.effective(),
-                lease.state == LeaseState.ACTIVE && !lease.inDoubt);
+                lease.state == LeaseState.ACTIVE && !lease.inDoubt && !lease.isOmitted());
     }
 
     /** The number of live leases. */

@@ -66,6 +66,10 @@ final class LeaseTimers {
         if (at < lease.provedAt || at + lease.timeouts.expiryMs() <= store.now) {
             return;
         }
+        if (lease.isOmitted()) {
+            // Nacos servers are given it again
+            store.changed(lease);
+        }
         lease.provedAt = at;
         lease.unhealthyAt = Math.max(lease.unhealthyAt, at + lease.timeouts.unhealthyMs());
         lease.expiresAt = Math.max(lease.expiresAt, at + lease.timeouts.expiryMs());

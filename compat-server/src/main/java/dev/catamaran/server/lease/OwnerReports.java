@@ -244,7 +244,7 @@ public final class OwnerReports {
             return false;
         }
         if (lease.beats() && unsettled && lease.instance.healthy()) {
-            if (lease.omittedAt < lease.evidenceAt()) {
+            if (!lease.isOmitted()) {
                 lease.omittedAt = store.now;
             }
             lease.expiresAt = Math.min(lease.expiresAt, store.now + GRACE_MS);

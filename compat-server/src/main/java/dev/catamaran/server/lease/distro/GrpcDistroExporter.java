@@ -234,10 +234,14 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 copies.remove(client);
                 return;
             }
+            // a removal that this member doubts may be a deregistration, which must not be undone
             List<InstanceRecord> instances =
                     withdrawing && !beats
                             ? List.of()
-                            : held.stream().map(LeaseTable.Held::instance).toList();
+                            : held.stream()
+                                    .filter(lease -> !beats || lease.confirmed())
+                                    .map(LeaseTable.Held::instance)
+                                    .toList();
             List<ClientData> parts = ClientData.of(client, instances);
             Copy copy = copies.getOrDefault(client, Copy.NONE);
             List<CompletableFuture<Boolean>> calls = new ArrayList<>();

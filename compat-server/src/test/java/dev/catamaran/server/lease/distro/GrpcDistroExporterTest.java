@@ -1,0 +1,102 @@
+package dev.catamaran.server.lease.distro;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.server.lease.ClientIds;
+import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseTable;
+import dev.catamaran.server.lease.LoadedLeases;
+import dev.catamaran.server.lease.TopologyWatch;
+import dev.catamaran.server.lease.distro.DistroMessage.Operation;
+import dev.catamaran.server.rpc.Payload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * After a membership change, a Nacos server and a member may both take an instance for their own.
+ * The member doubts the server's removal, but must not undo it: it may be a deregistration.
+ */
+class GrpcDistroExporterTest {
+    private static final String SELF = "127.0.0.1:1";
+
+    private final LeaseService leases = LoadedLeases.of(SELF);
+    private final TopologyWatch topology = LoadedLeases.joinedByNacos2(SELF, leases);
+    private final GrpcDistroImporter importer =
+            new GrpcDistroImporter(leases, topology, this::request);
+    private final InstanceKey key =
+            IntStream.range(80, 90)
+                    .mapToObj(
+                            port ->
+                                    new InstanceKey(
+                                            ServiceKey.of("", "", "orders"), "127.0.0.9", port, ""))
+                    .filter(one -> !topology.get().owner(one.address()).isNacos())
+                    .findFirst()
+                    .orElseThrow();
+    private final List<Operation> sent = new ArrayList<>();
+
+    @BeforeEach
+    void nacosListsTheInstanceAndThenLeavesItOut() {
+        report(
+                List.of(
+                        new InstanceRecord(
+                                key, 1, true, true, true, new TreeMap<>(), "", LegacyExtras.NONE)));
+        assertThat(snapshot()).hasSize(1);
+        report(List.of());
+        assertThat(leases.call(LeaseTable::size)).isEqualTo(1);
+    }
+
+    @Test
+    void aStartingServerIsNotGivenIt() {
+        assertThat(snapshot()).isEmpty();
+    }
+
+    @Test
+    void itIsSentOnlyAfterAHeartbeat() {
+        new GrpcDistroExporter(leases, topology, this::request, Runnable::run).tick();
+        assertThat(sent).isEmpty();
+
+        leases.run(
+                table -> {
+                    table.advance(leases.nowMs() + 1_000, System.currentTimeMillis() + 1_000);
+                    table.beat(key, false);
+                });
+
+        new GrpcDistroExporter(leases, topology, this::request, Runnable::run).tick();
+        assertThat(sent).containsExactly(Operation.CHANGE);
+    }
+
+    private void report(List<InstanceRecord> instances) {
+        String client = ClientIds.beating(key);
+        answer(DistroMessage.of(Operation.CHANGE, client, ClientData.single(client, instances)));
+    }
+
+    private List<ClientData> snapshot() {
+        Payload response = answer(new DistroMessage(Operation.SNAPSHOT, null));
+        return DistroMessage.read(response.json(), DistroMessage.class, "response")
+                .content(DistroMessage.Snapshot.class)
+                .clientSyncDataList();
+    }
+
+    private Payload answer(DistroMessage request) {
+        return importer.answer(DistroMessage.JSON.writeValueAsBytes(request), "connection");
+    }
+
+    private CompletableFuture<Payload> request(
+            String address, String type, String json, Duration timeout) {
+        sent.add(
+                DistroMessage.read(json.getBytes(UTF_8), DistroMessage.class, type)
+                        .dataOperation());
+        return new CompletableFuture<>();
+    }
+}
