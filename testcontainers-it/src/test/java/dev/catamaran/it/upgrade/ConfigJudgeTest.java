@@ -39,7 +39,8 @@ class ConfigJudgeTest {
                         outages,
                         100_000),
                 new Recording(
-                        List.of(), List.of(), tenures, List.of(), List.of(), quiets, List.of()));
+                        List.of(), List.of(), tenures, List.of(), List.of(), quiets, List.of(),
+                        List.of()));
     }
 
     @Test

@@ -50,7 +50,9 @@ final class Deadlines {
     /** When it must be gone; {@link Recording#NEVER} or later if its end is not certain. */
     long gone(Lifetime instance) {
         long ended = instance.end().to();
-        if (instance.ending() != Ending.DEREGISTERED || mayDieWithNacos(ended)) {
+        if (instance.ending() != Ending.DEREGISTERED
+                || mayDieWithNacos(ended)
+                || mayReturnFromSnapshot(ended)) {
             return expired(instance, ended);
         }
         boolean distrusted =
@@ -77,6 +79,15 @@ final class Deadlines {
             if (step.overlaps(died, deadline)) {
                 boolean inherited = beats && run.ran(Role.NACOS_1, step.to(), step.to());
                 deadline += inherited ? INHERITED_BY_NACOS_1_MS : MEMBERSHIP_CHANGE_MS;
+                if (beats && run.ran(Role.NACOS_2, step.to(), step.to())) {
+                    // The join is a second change: a new owner counts the silence from its start.
+                    deadline =
+                            Math.max(
+                                    deadline,
+                                    Math.min(
+                                            deadline + MEMBERSHIP_CHANGE_MS,
+                                            step.to() + SILENCE_UNDER_NACOS_MS));
+                }
             }
         }
         for (Span pause : run.pauses()) {
@@ -89,6 +100,17 @@ final class Deadlines {
 
     private boolean changesDuring(long from, long to) {
         return run.steps().stream().anyMatch(step -> step.overlaps(from, to));
+    }
+
+    /**
+     * A starting Nacos 2.x server sends the snapshot that it loaded to all others, and hears of no
+     * removal until it has joined.
+     */
+    private boolean mayReturnFromSnapshot(long removed) {
+        return run.steps().stream()
+                .filter(step -> removed <= step.to())
+                .flatMap(step -> run.snapshotLoads().stream().filter(step::contains))
+                .anyMatch(loaded -> loaded - UNREPLICATED_MS <= removed);
     }
 
     /** Whether a Nacos server may have acknowledged a write and stopped before passing it on. */

@@ -106,6 +106,9 @@ class EphemeralJudgeTest {
         "HEARTBEATS, CRASHED, step, 61",
         "HEARTBEATS, CRASHED, nacos before a step, 100",
         "HEARTBEATS, CRASHED, nacos paused, 69",
+        "HEARTBEATS, CRASHED, 2.x joins after a long step, 90",
+        "HEARTBEATS, DEREGISTERED, 2.x loads its snapshot, 70",
+        "HEARTBEATS, DEREGISTERED, 2.x loads its snapshot later, 19",
         "CONNECTION, CRASHED, alone, 6",
         "CONNECTION, CRASHED, nacos paused, 6",
         "CONNECTION, CRASHED, step, 36",
@@ -132,6 +135,15 @@ class EphemeralJudgeTest {
             case "nacos after a step" -> recorder.addStep(span(60, 75));
             case "step", "nacos before a step" -> recorder.addStep(span(103, 120));
             case "nacos paused" -> recorder.addPause(span(90, 160));
+            case "2.x joins after a long step" -> {
+                recorder.put(running(Role.NACOS_2, 0));
+                recorder.addStep(span(103, 150));
+            }
+            case "2.x loads its snapshot", "2.x loads its snapshot later" -> {
+                recorder.put(running(Role.NACOS_2, 0));
+                recorder.addStep(span(80, 110));
+                recorder.addSnapshotLoad(ms(setting.endsWith("later") ? 102.1 : 102));
+            }
             default -> {}
         }
     }

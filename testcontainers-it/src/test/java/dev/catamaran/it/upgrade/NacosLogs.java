@@ -16,21 +16,38 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads from the logs of Nacos 1.x and 2.x which instances they expired. */
+/**
+ * Reads from the logs of Nacos 1.x and 2.x which instances they expired, and when they loaded all
+ * instances.
+ */
 final class NacosLogs {
 
     private static final String MARKER = "[AUTO-DELETE-IP]";
+    private static final String SNAPSHOT_LOAD =
+            "[DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from";
     private static final Pattern ADDRESS = Pattern.compile("\"ip\":\"([^\"]+)\",\"port\":(\\d+)");
     private static final String TIME_FORMAT = "yyyy-MM-dd HH:mm:ss,SSS";
 
     private NacosLogs() {}
 
     static List<Expiry> expiries(String server, Path logs) throws IOException {
-        List<Expiry> all = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(logs, "naming-server.log*")) {
+        return lines(logs, "naming-server.log*", MARKER).stream()
+                .flatMap(line -> expiry(server, line).stream())
+                .toList();
+    }
+
+    static List<Long> snapshotLoads(Path logs) throws IOException {
+        return lines(logs, "protocol-distro.log*", SNAPSHOT_LOAD).stream()
+                .map(NacosLogs::time)
+                .toList();
+    }
+
+    private static List<String> lines(Path logs, String glob, String marker) throws IOException {
+        List<String> all = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(logs, glob)) {
             for (Path file : files) {
                 try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-                    lines.forEach(line -> expiry(server, line).ifPresent(all::add));
+                    lines.filter(line -> line.contains(marker)).forEach(all::add);
                 }
             }
         }
@@ -45,13 +62,16 @@ final class NacosLogs {
         if (!address.find()) {
             throw new IllegalArgumentException("an expiry without an address: " + line);
         }
-        long time =
-                LocalDateTime.parse(
-                                line.substring(0, TIME_FORMAT.length()),
-                                DateTimeFormatter.ofPattern(TIME_FORMAT))
-                        .atZone(ZoneId.systemDefault())
-                        .toInstant()
-                        .toEpochMilli();
-        return Optional.of(new Expiry(server, address.group(1) + ":" + address.group(2), time));
+        return Optional.of(
+                new Expiry(server, address.group(1) + ":" + address.group(2), time(line)));
+    }
+
+    private static long time(String line) {
+        return LocalDateTime.parse(
+                        line.substring(0, TIME_FORMAT.length()),
+                        DateTimeFormatter.ofPattern(TIME_FORMAT))
+                .atZone(ZoneId.systemDefault())
+                .toInstant()
+                .toEpochMilli();
     }
 }

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
@@ -25,6 +27,7 @@ final class Recorder {
     private final List<Span> steps = new ArrayList<>();
     private final List<Span> pauses = new ArrayList<>();
     private final List<Span> quiets = new ArrayList<>();
+    private final Set<Long> snapshotLoads = new TreeSet<>();
 
     interface Call {
         void run() throws IOException;
@@ -82,6 +85,10 @@ final class Recorder {
         quiets.add(quiet);
     }
 
+    synchronized void addSnapshotLoad(long time) {
+        snapshotLoads.add(time);
+    }
+
     synchronized Recording snapshot(List<Expiry> expiries) {
         return new Recording(
                 List.copyOf(lifetimes.values()),
@@ -90,6 +97,7 @@ final class Recorder {
                 List.copyOf(steps),
                 List.copyOf(pauses),
                 List.copyOf(quiets),
+                List.copyOf(snapshotLoads),
                 expiries);
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param steps the replacements and restarts, from the stop until the member lists agree
  * @param pauses when the expiry checks of Nacos servers were paused
  * @param quiets when no application started or ended and no server was touched
+ * @param snapshotLoads when a starting Nacos 2.x server asked a peer for all instances
  * @param expiries the {@code [AUTO-DELETE-IP]} lines in the logs of Nacos servers
  */
 record Recording(
@@ -21,6 +22,7 @@ record Recording(
         List<Span> steps,
         List<Span> pauses,
         List<Span> quiets,
+        List<Long> snapshotLoads,
         List<Expiry> expiries) {
 
     /** The time of what has not happened; far enough from overflow to add a timeout to. */

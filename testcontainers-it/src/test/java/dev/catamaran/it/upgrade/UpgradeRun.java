@@ -304,6 +304,7 @@ final class UpgradeRun implements AutoCloseable {
         for (ServerNode node : cluster.nodes()) {
             if (Files.isDirectory(node.logs())) {
                 expiries.addAll(NacosLogs.expiries(node.address(), node.logs()));
+                NacosLogs.snapshotLoads(node.logs()).forEach(recorder::addSnapshotLoad);
             }
         }
         return recorder.snapshot(expiries);
