@@ -6,6 +6,7 @@ import dev.catamaran.server.lease.ClientIds;
 import dev.catamaran.server.lease.LeaseChanges;
 import dev.catamaran.server.lease.LeaseNode;
 import dev.catamaran.server.lease.LeaseService;
+import dev.catamaran.server.lease.LeaseState;
 import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.Topology.Dialect;
@@ -45,6 +46,9 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     /** Longer than a Nacos server takes from loading its snapshot to opening its port. */
     private static final long MISSED_MS = 120_000;
 
+    /** Longer than it takes to notice that a member has stopped. */
+    private static final long DELEGATED_MS = 10_000;
+
     private final LeaseService leases;
     private final Supplier<Topology> topology;
     private final ServerRpc rpc;
@@ -56,8 +60,13 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
      */
     private final Map<LeaseChanges.Removal, Long> missed = new ConcurrentHashMap<>();
 
+    /** Recent deregistrations that another member must withdraw, and may not live to. */
+    private final Map<LeaseChanges.Removal, Delegated> delegated = new ConcurrentHashMap<>();
+
     private volatile boolean withdrawing;
     private long verifyAt;
+
+    private record Delegated(String owner, long endedAt) {}
 
     /** What a server has of a client: the revision of each part, and the instances in them. */
     private record Copy(List<Long> revisions, List<InstanceKey> keys) {
@@ -93,7 +102,28 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         if (someAway) {
             removals.forEach(removal -> missed.put(removal, leases.nowMs()));
         }
+        changes.removals().forEach(removal -> noteIfDelegated(removal, now));
         targets.values().forEach(target -> target.changed(changes.clients(), removals));
+    }
+
+    private void noteIfDelegated(LeaseChanges.Removal removal, Topology now) {
+        if (removal.cause() == LeaseState.DEREGISTERED && ClientIds.isBeating(removal.client())) {
+            Topology.Server owner = now.owner(ClientIds.address(removal.client()));
+            if (!owner.isNacos() && !owner.address().equals(now.self())) {
+                delegated.put(removal, new Delegated(owner.address(), leases.nowMs()));
+            }
+        }
+    }
+
+    private void withdrawForStoppedMembers() {
+        delegated.values().removeIf(one -> leases.nowMs() - one.endedAt() > DELEGATED_MS);
+        delegated.forEach(
+                (removal, one) -> {
+                    if (!isPresent(one.owner())) {
+                        delegated.remove(removal);
+                        targets.values().forEach(target -> target.missed(List.of(removal)));
+                    }
+                });
     }
 
     /** A member that died cannot withdraw its connections, so all others do. */
@@ -112,6 +142,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         targets.keySet().retainAll(servers);
         long oldest = leases.nowMs() - MISSED_MS;
         missed.values().removeIf(endedAt -> endedAt < oldest);
+        withdrawForStoppedMembers();
         if (servers.isEmpty()) {
             return;
         }
@@ -155,7 +186,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         /** Addresses that this member owned until the server came, and that it must be given. */
         private final Set<String> handover = new HashSet<>();
 
-        private final long handoverUntil = leases.nowMs() + HANDOVER_MS;
+        private long handoverUntil = leases.nowMs() + HANDOVER_MS;
 
         /** After a failure nothing is sent until the next tick. */
         private boolean paused;
@@ -185,6 +216,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         synchronized void missed(List<LeaseChanges.Removal> removals) {
             List<String> clients = removals.stream().map(LeaseChanges.Removal::client).toList();
             handover.addAll(clients);
+            handoverUntil = leases.nowMs() + HANDOVER_MS;
             changed(clients, removals);
         }
 

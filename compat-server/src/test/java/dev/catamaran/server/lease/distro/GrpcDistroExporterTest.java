@@ -11,6 +11,7 @@ import dev.catamaran.server.lease.ClientIds;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.LoadedLeases;
+import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.lease.distro.DistroMessage.Operation;
 import dev.catamaran.server.rpc.Payload;
@@ -19,50 +20,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * After a membership change, a Nacos server and a member may both take an instance for their own.
- * The member doubts the server's removal, but must not undo it: it may be a deregistration.
- */
+/** What a member tells a Nacos 2.x server of deregistrations while ownership moves. */
 class GrpcDistroExporterTest {
     private static final String SELF = "127.0.0.1:1";
+    private static final String OTHER = "127.0.0.1:3";
 
     private final LeaseService leases = LoadedLeases.of(SELF);
     private final TopologyWatch topology = LoadedLeases.joinedByNacos2(SELF, leases);
     private final GrpcDistroImporter importer =
             new GrpcDistroImporter(leases, topology, this::request);
     private final InstanceKey key =
-            IntStream.range(80, 90)
-                    .mapToObj(
-                            port ->
-                                    new InstanceKey(
-                                            ServiceKey.of("", "", "orders"), "127.0.0.9", port, ""))
-                    .filter(one -> !topology.get().owner(one.address()).isNacos())
+            keys().filter(one -> !topology.get().owner(one.address()).isNacos())
                     .findFirst()
                     .orElseThrow();
     private final List<Operation> sent = new ArrayList<>();
 
-    @BeforeEach
-    void nacosListsTheInstanceAndThenLeavesItOut() {
-        report(
-                List.of(
-                        new InstanceRecord(
-                                key, 1, true, true, true, new TreeMap<>(), "", LegacyExtras.NONE)));
+    /** The member doubts this removal, but must not undo it: it may be a deregistration. */
+    private void nacosListsTheInstanceAndThenLeavesItOut() {
+        report(List.of(instance(key)));
         assertThat(snapshot()).hasSize(1);
         report(List.of());
         assertThat(leases.call(LeaseTable::size)).isEqualTo(1);
     }
 
     @Test
-    void aStartingServerIsNotGivenIt() {
+    void aStartingServerIsNotGivenAnInstanceThatNacosRemoved() {
+        nacosListsTheInstanceAndThenLeavesItOut();
+
         assertThat(snapshot()).isEmpty();
     }
 
     @Test
-    void itIsSentOnlyAfterAHeartbeat() {
+    void anInstanceThatNacosRemovedIsSentOnlyAfterAHeartbeat() {
+        nacosListsTheInstanceAndThenLeavesItOut();
         new GrpcDistroExporter(leases, topology, this::request, Runnable::run).tick();
         assertThat(sent).isEmpty();
 
@@ -74,6 +69,48 @@ class GrpcDistroExporterTest {
 
         new GrpcDistroExporter(leases, topology, this::request, Runnable::run).tick();
         assertThat(sent).containsExactly(Operation.CHANGE);
+    }
+
+    @Test
+    void aDeregistrationIsWithdrawnWhenTheMemberThatShouldHaveDoneSoIsGone() {
+        AtomicReference<Topology> now = new AtomicReference<>(withOtherMember(true));
+        InstanceKey ofOther =
+                keys().filter(one -> now.get().owner(one.address()).address().equals(OTHER))
+                        .filter(one -> withOtherMember(false).owner(one.address()).isNacos())
+                        .findFirst()
+                        .orElseThrow();
+        GrpcDistroExporter exporter =
+                new GrpcDistroExporter(leases, now::get, this::request, Runnable::run);
+        exporter.tick();
+        leases.run(table -> table.register(instance(ofOther)));
+        leases.run(table -> table.deregister(ofOther));
+        exporter.tick();
+        assertThat(sent).isEmpty();
+
+        now.set(withOtherMember(false));
+        exporter.tick();
+
+        assertThat(sent).containsExactly(Operation.DELETE);
+    }
+
+    private Topology withOtherMember(boolean present) {
+        List<Topology.Server> servers = new ArrayList<>(topology.get().servers());
+        servers.add(
+                new Topology.Server(
+                        OTHER, Topology.Dialect.CATAMARAN, present, false, true, false));
+        return new Topology(SELF, servers);
+    }
+
+    private static Stream<InstanceKey> keys() {
+        return IntStream.range(80, 100)
+                .mapToObj(
+                        port ->
+                                new InstanceKey(
+                                        ServiceKey.of("", "", "orders"), "127.0.0.9", port, ""));
+    }
+
+    private static InstanceRecord instance(InstanceKey key) {
+        return new InstanceRecord(key, 1, true, true, true, new TreeMap<>(), "", LegacyExtras.NONE);
     }
 
     private void report(List<InstanceRecord> instances) {
