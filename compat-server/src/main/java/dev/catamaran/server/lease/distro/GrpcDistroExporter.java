@@ -46,7 +46,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     /** Longer than a Nacos server takes from loading its snapshot to opening its port. */
     private static final long MISSED_MS = 120_000;
 
-    /** Longer than it takes to notice that a member has stopped. */
+    /** Longer than it takes all members to notice that a server has come or gone. */
     private static final long DELEGATED_MS = 10_000;
 
     private final LeaseService leases;
@@ -60,7 +60,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
      */
     private final Map<LeaseChanges.Removal, Long> missed = new ConcurrentHashMap<>();
 
-    /** Recent deregistrations that another member must withdraw, and may not live to. */
+    /** Recent removals that were left to another member. It may stop, or see another owner. */
     private final Map<LeaseChanges.Removal, Delegated> delegated = new ConcurrentHashMap<>();
 
     private volatile boolean withdrawing;
@@ -107,7 +107,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     }
 
     private void noteIfDelegated(LeaseChanges.Removal removal, Topology now) {
-        if (removal.cause() == LeaseState.DEREGISTERED && ClientIds.isBeating(removal.client())) {
+        if (removal.cause() != LeaseState.DROPPED && ClientIds.isBeating(removal.client())) {
             Topology.Server owner = now.owner(ClientIds.address(removal.client()));
             if (!owner.isNacos() && !owner.address().equals(now.self())) {
                 delegated.put(removal, new Delegated(owner.address(), leases.nowMs()));
@@ -115,11 +115,10 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         }
     }
 
-    private void withdrawForStoppedMembers() {
-        delegated.values().removeIf(one -> leases.nowMs() - one.endedAt() > DELEGATED_MS);
+    private void takeOverDelegated() {
         delegated.forEach(
                 (removal, one) -> {
-                    if (!isPresent(one.owner())) {
+                    if (!isPresent(one.owner()) || ownsAddress(removal.client())) {
                         delegated.remove(removal);
                         targets.values().forEach(target -> target.missed(List.of(removal)));
                     }
@@ -142,7 +141,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         targets.keySet().retainAll(servers);
         long oldest = leases.nowMs() - MISSED_MS;
         missed.values().removeIf(endedAt -> endedAt < oldest);
-        withdrawForStoppedMembers();
+        delegated.values().removeIf(one -> leases.nowMs() - one.endedAt() > DELEGATED_MS);
         if (servers.isEmpty()) {
             return;
         }
@@ -161,6 +160,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 target.verify(clients);
             }
         }
+        takeOverDelegated();
         targets.values().forEach(Target::resume);
     }
 

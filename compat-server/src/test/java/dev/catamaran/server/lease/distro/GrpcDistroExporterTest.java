@@ -93,6 +93,42 @@ class GrpcDistroExporterTest {
         assertThat(sent).containsExactly(Operation.DELETE);
     }
 
+    @Test
+    void aDeregistrationIsWithdrawnByTheMemberThatOwnsTheAddressOnceNacosHasJoined() {
+        Topology joined = withOtherMember(true);
+        AtomicReference<Topology> now = new AtomicReference<>(withNacosAway(joined));
+        InstanceKey moving =
+                keys().filter(one -> now.get().owner(one.address()).address().equals(OTHER))
+                        .filter(one -> joined.owner(one.address()).address().equals(SELF))
+                        .findFirst()
+                        .orElseThrow();
+        GrpcDistroExporter exporter =
+                new GrpcDistroExporter(leases, now::get, this::request, Runnable::run);
+        leases.run(table -> table.register(instance(moving)));
+        leases.run(table -> table.deregister(moving));
+
+        now.set(joined);
+        exporter.tick();
+
+        assertThat(sent).containsExactly(Operation.DELETE);
+    }
+
+    private static Topology withNacosAway(Topology all) {
+        return new Topology(
+                SELF,
+                all.servers().stream()
+                        .map(
+                                one ->
+                                        new Topology.Server(
+                                                one.address(),
+                                                one.dialect(),
+                                                !one.isNacos(),
+                                                false,
+                                                true,
+                                                false))
+                        .toList());
+    }
+
     private Topology withOtherMember(boolean present) {
         List<Topology.Server> servers = new ArrayList<>(topology.get().servers());
         servers.add(
