@@ -1,0 +1,310 @@
+#!/bin/bash
+# Three systemd hosts that run a Nacos 1.x cluster on MySQL 8, in network namespaces with no route
+# out. The hosts are 10.42.0.11 to 10.42.0.13. The operator's namespace, with MySQL, is 10.42.0.1.
+# Needs root, debootstrap, systemd-nspawn, iproute2 and ssh.
+#
+#   hosts.sh up DIR nacos=ARCHIVE java8=DIR mysql=DIR [OPTION=VALUE]...
+#       logins=off|file|option  off (default), on in application.properties, or on only by -D
+#       start=unit|script       the Type=forking unit "nacos" (default), or bare startup.sh
+#       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
+#       setting=KEY=VALUE       a further line of application.properties; repeatable
+#       java17=DIR              by default the Java on the PATH
+#   hosts.sh run DIR COMMAND...     run in the operator's namespace
+#   hosts.sh on DIR N COMMAND...    run as root on host N (1 to 3)
+#   hosts.sh net DIR N COMMAND...   run a program of this machine, such as nft, in host N's network
+#   hosts.sh sql DIR                run the SQL on standard input in the database "nacos"
+#   hosts.sh down DIR               end everything, and keep the logs in DIR/logs
+#
+# DIR/ssh_config logs in as "operator", who may use sudo. Nacos belongs to "nacos", in /opt/nacos.
+# The Nacos users are "nacos" (admin) and "application", both with the password "test-password".
+set -euo pipefail
+
+ROOTFS=${CATAMARAN_HOSTS_CACHE:-/var/cache/catamaran-hosts}/rootfs
+NET=10.42.0
+HOSTS="1 2 3"
+JAVA8=/usr/lib/jvm/java-8-openjdk-amd64
+JAVA17=/usr/lib/jvm/java-17-openjdk-amd64
+PASSWORD_HASH='$2a$04$abcdefghijklmnopqrstuuobFaEJANklW4I6zZpcLRbXjrME4Qa2m'
+
+fail() { echo "hosts.sh: $*" >&2; exit 1; }
+usage() { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
+
+# wait_for SECONDS WHAT COMMAND...
+wait_for() {
+    local until=$((SECONDS + $1)) what=$2
+    shift 2
+    until "$@" >/dev/null 2>&1; do
+        ((SECONDS < until)) || fail "timed out waiting for $what; see $dir/logs after 'down'"
+        sleep 1
+    done
+}
+
+run() { nsenter --net="/run/netns/$name" "$@"; }
+
+# Checks the command line too, because the pid in a stale file may belong to another process now.
+own_pid() {
+    local pid
+    pid=$(cat "$1" 2>/dev/null) && grep -qsaF "$dir/" "/proc/$pid/cmdline" && echo "$pid"
+}
+
+init_pid() {
+    local nspawn
+    nspawn=$(own_pid "$dir/host$1/pid") && pgrep -P "$nspawn" -x systemd
+}
+
+on() {
+    local pid
+    pid=$(init_pid "$1") || { echo "hosts.sh: host $1 of $dir is not up" >&2; return 1; }
+    shift
+    nsenter --target "$pid" --all env -i PATH=/usr/sbin:/usr/bin LANG=C.UTF-8 "$@"
+}
+
+sql() { "$dir/mysql/home/bin/mysql" --no-defaults -uroot -S "/run/$name.sock" "$@"; }
+
+# The hierarchies in which systemd tracks its units, under cgroup v1 or v2.
+hierarchies() {
+    if [ -d /sys/fs/cgroup/systemd ]; then
+        ls -d /sys/fs/cgroup/systemd /sys/fs/cgroup/unified 2>/dev/null || true
+    else
+        echo /sys/fs/cgroup
+    fi
+}
+
+make_rootfs() {
+    mkdir -p "$(dirname "$ROOTFS")"
+    (
+        flock 9
+        [ ! -d "$ROOTFS" ] || exit 0
+        rm -rf --one-file-system "$ROOTFS.new"
+        debootstrap --variant=minbase \
+            --include=systemd,systemd-sysv,dbus,openssh-server,sudo,procps,iproute2,curl \
+            bookworm "$ROOTFS.new" >"$dir/logs/debootstrap.log"
+        mv "$ROOTFS.new" "$ROOTFS"
+    ) 9>"$ROOTFS.lock"
+}
+
+make_network() {
+    ip netns add "$name"
+    ip -n "$name" link set lo up
+    ip -n "$name" link add br0 type bridge
+    ip -n "$name" address add $NET.1/24 dev br0
+    ip -n "$name" link set br0 up
+    for n in $HOSTS; do
+        ip netns add "$name-$n"
+        ip -n "$name" link add "host$n" type veth peer name eth0 netns "$name-$n"
+        ip -n "$name" link set "host$n" master br0 up
+        ip -n "$name-$n" link set lo up
+        ip -n "$name-$n" address add "$NET.1$n/24" dev eth0
+        ip -n "$name-$n" link set eth0 up
+    done
+}
+
+start_mysql() {
+    mkdir "$dir/mysql"
+    ln -s "$mysql" "$dir/mysql/home"
+    local server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir="$dir/mysql/data"
+        --log-error="$dir/logs/mysql.log" --performance-schema=OFF --skip-log-bin)
+    "${server[@]}" --initialize-insecure
+    TZ=UTC run setsid -f "${server[@]}" --bind-address=$NET.1 --mysqlx=OFF --skip-name-resolve \
+        --socket="/run/$name.sock" --pid-file="$dir/mysql/pid" </dev/null >/dev/null 2>&1
+    wait_for 120 MySQL sql -e 'SELECT 1'
+    sql <<SQL
+CREATE DATABASE nacos CHARACTER SET utf8mb4;
+CREATE USER nacos IDENTIFIED BY '$(cat "$dir/db-password")';
+GRANT ALL ON nacos.* TO nacos;
+USE nacos;
+$(tar -xzOf "$nacos" nacos/conf/nacos-mysql.sql)
+UPDATE users SET password = '$PASSWORD_HASH';
+INSERT INTO users VALUES ('application', '$PASSWORD_HASH', TRUE);
+INSERT INTO roles VALUES ('application', 'writers');
+INSERT INTO permissions VALUES ('writers', ':*:*', 'rw'), ('writers', 'public:*:*', 'rw');
+SQL
+}
+
+make_ssh_config() {
+    ssh-keygen -q -t ed25519 -N '' -f "$dir/ssh_key"
+    echo "$NET.* $(cat "$ROOTFS/etc/ssh/ssh_host_ed25519_key.pub")" >"$dir/known_hosts"
+    cat >"$dir/ssh_config" <<CONFIG
+Host $NET.*
+    User operator
+    IdentityFile "$dir/ssh_key"
+    IdentitiesOnly yes
+    UserKnownHostsFile "$dir/known_hosts"
+    BatchMode yes
+CONFIG
+}
+
+install_system() {
+    local n=$1 root=$dir/host$1/root
+    mkdir -p "$dir/host$n"/{root,upper,work}
+    mount -t overlay overlay \
+        -o "lowerdir=$ROOTFS,upperdir=$dir/host$n/upper,workdir=$dir/host$n/work" "$root"
+    echo "host$n" >"$root/etc/hostname"
+    printf '127.0.0.1 localhost\n%s host%s\n' "$NET.1$n" "$n" >"$root/etc/hosts"
+    : >"$root/etc/resolv.conf"
+    tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
+    ln -s $JAVA8/bin/java "$root/usr/bin/java"
+    chroot "$root" useradd --create-home --shell /bin/bash --gid users operator
+    chroot "$root" useradd --system --home-dir /opt/nacos --shell /usr/sbin/nologin nacos
+    install -D -m 644 "$dir/ssh_key.pub" "$root/home/operator/.ssh/authorized_keys"
+    echo 'operator ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/operator"
+}
+
+install_nacos() {
+    local root=$dir/host$1/root
+    local conf=$root/opt/nacos/conf
+    tar -xzf "$nacos" -C "$root/opt"
+    for peer in $HOSTS; do echo "$NET.1$peer:8848"; done >"$conf/cluster.conf"
+    # Nacos 1.3 names the database login without an index.
+    local index=.0
+    grep -q 'db\.user\.0' "$conf/application.properties" || index=
+    cat >>"$conf/application.properties" <<PROPERTIES
+
+spring.datasource.platform=mysql
+db.num=1
+db.url.0=jdbc:mysql://$NET.1:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true&useUnicode=true&useSSL=false&allowPublicKeyRetrieval=true&serverTimezone=$timezone
+db.user$index=nacos
+db.password$index=$(cat "$dir/db-password")
+PROPERTIES
+    printf '%s\n' "${settings[@]}" >>"$conf/application.properties"
+    if [ "$logins" = file ]; then
+        sed -i 's/^\(nacos.core.auth.enabled\)=false/\1=true/' "$conf/application.properties"
+    fi
+    chroot "$root" chown -R nacos:nacos /opt/nacos
+    [ "$start" = unit ] || return 0
+    cat >"$root/etc/systemd/system/nacos.service" <<UNIT
+[Unit]
+Description=Nacos
+After=network.target
+
+[Service]
+Type=forking
+User=nacos
+Environment=JAVA_HOME=$JAVA8 JAVA_OPT=$java_opt
+WorkingDirectory=/opt/nacos
+ExecStart=/opt/nacos/bin/startup.sh
+ExecStop=/opt/nacos/bin/shutdown.sh
+SuccessExitStatus=143
+Restart=on-failure
+LimitNOFILE=65536
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+}
+
+boot() {
+    local n=$1 binds=(--bind-ro="$java8:$JAVA8" --bind-ro="$java17:$JAVA17")
+    # Debian's JDK links to its configuration in /etc.
+    for etc in /etc/java-*-openjdk; do
+        [ ! -d "$etc" ] || binds+=(--bind-ro="$etc")
+    done
+    (
+        for hierarchy in $(hierarchies); do
+            mkdir -p "$hierarchy/$name-$n"
+            echo $BASHPID >"$hierarchy/$name-$n/cgroup.procs"
+        done
+        echo $BASHPID >"$dir/host$n/pid"
+        exec setsid systemd-nspawn --boot --directory="$dir/host$n/root" --machine="$name-$n" \
+            --hostname="host$n" --register=no --keep-unit --resolv-conf=off --timezone=off \
+            --link-journal=no --console=read-only --network-namespace-path="/run/netns/$name-$n" \
+            "${binds[@]}"
+    ) </dev/null >"$dir/logs/host$n-console.log" 2>&1 &
+}
+
+start_nacos() {
+    local ssh=(run ssh -n -F "$dir/ssh_config" "$NET.1$1")
+    wait_for 120 "sshd of host $1" "${ssh[@]}" true
+    if [ "$start" = unit ]; then
+        "${ssh[@]}" sudo systemctl enable --quiet --now nacos
+    else
+        "${ssh[@]}" "cd /opt/nacos && sudo -u nacos JAVA_HOME=$JAVA8 JAVA_OPT=$java_opt" \
+            'bin/startup.sh >/dev/null 2>&1'
+    fi
+}
+
+up() {
+    nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
+    for option in "$@"; do
+        case $option in
+        nacos=* | java8=* | java17=* | mysql=*)
+            [ -e "${option#*=}" ] || fail "$option: no such file or folder"
+            printf -v "${option%%=*}" %s "$(realpath "${option#*=}")"
+            ;;
+        logins=off | logins=file | logins=option | start=unit | start=script | timezone=?*)
+            printf -v "${option%%=*}" %s "${option#*=}"
+            ;;
+        setting=?*=*) settings+=("${option#*=}") ;;
+        *) fail "unknown option $option; run hosts.sh without arguments for help" ;;
+        esac
+    done
+    [ -f "$nacos" ] || fail "nacos= must name the .tar.gz of a Nacos 1.x"
+    [ -x "$java8/bin/java" ] && [ -n "$java8" ] || fail "java8= must name a Java home"
+    [ -x "$mysql/bin/mysqld" ] && [ -n "$mysql" ] || fail "mysql= must name a folder with bin/mysqld"
+    [ -n "$java17" ] || java17=$(dirname "$(dirname "$(realpath "$(command -v java)")")")
+    [ "$logins" != option ] || java_opt=-Dnacos.core.auth.enabled=true
+    [ ! -e "/run/netns/$name" ] && [ ! -e "$dir/host1" ] || fail "$dir is up; run 'down' first"
+
+    mkdir -p "$dir/logs"
+    rm -f "$dir"/ssh_key{,.pub}
+    (umask 077 && tr -d - </proc/sys/kernel/random/uuid >"$dir/db-password")
+    make_rootfs
+    make_network
+    make_ssh_config
+    for n in $HOSTS; do
+        install_system "$n"
+        install_nacos "$n"
+        boot "$n"
+    done
+    start_mysql
+    for n in $HOSTS; do start_nacos "$n"; done
+    for n in $HOSTS; do
+        wait_for 600 "Nacos on host $n" \
+            run curl --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
+    done
+    echo "Nacos is up at $NET.11:8848, $NET.12:8848 and $NET.13:8848; ssh -F $dir/ssh_config"
+}
+
+down() {
+    local pid
+    for n in $HOSTS; do
+        if pid=$(init_pid "$n"); then
+            on "$n" journalctl --no-pager -o short-iso-precise >"$dir/logs/host$n-journal.log" || true
+            # The end of a PID namespace's first process ends all others in it.
+            kill -KILL "$pid"
+        fi
+    done
+    if pid=$(own_pid "$dir/mysql/pid"); then kill -KILL "$pid"; fi
+    for n in $HOSTS; do
+        wait_for 60 "host $n to end" eval "! own_pid \"\$dir/host$n/pid\""
+        if mountpoint -q "$dir/host$n/root"; then
+            mkdir -p "$dir/logs/host$n"
+            (cd "$dir/host$n/root/opt" && find . -mindepth 2 -maxdepth 2 -name logs \
+                -exec cp -r --parents {} "$dir/logs/host$n" \;)
+            umount "$dir/host$n/root"
+        fi
+        rm -rf --one-file-system "$dir/host$n"
+        for hierarchy in $(hierarchies); do
+            [ ! -d "$hierarchy/$name-$n" ] || find "$hierarchy/$name-$n" -depth -type d -delete
+        done
+        [ ! -e "/run/netns/$name-$n" ] || ip netns delete "$name-$n"
+    done
+    [ ! -e "/run/netns/$name" ] || ip netns delete "$name"
+    rm -rf "$dir/mysql" "/run/$name.sock" "/run/$name.sock.lock"
+}
+
+(($# >= 2)) || usage
+((EUID == 0)) || fail "run it as root"
+verb=$1
+dir=$(realpath -m "$2")
+name=catamaran-$(echo "$dir" | sha256sum | cut -c1-8)
+shift 2
+case $verb in
+up) up "$@" ;;
+run) exec nsenter --net="/run/netns/$name" "$@" ;;
+on) on "$@" ;;
+net) exec nsenter --net="/run/netns/$name-$1" "${@:2}" ;;
+sql) sql "$@" nacos ;;
+down) down ;;
+*) usage ;;
+esac
