@@ -118,13 +118,13 @@ public final class AccessRules {
                 "GET",
                 "/catamaran/v1",
                 "/status /history /preflight /explain /digest /diff /records /audit /legacy"
-                        + " /members /copies /raft");
+                        + " /members /copies /raft /upstream");
         add(
                 Rule.ORDER,
                 "POST",
                 "/catamaran/v1",
                 "/phase /hold /release /members /resync /mirror/confirm-deletes"
-                        + " /legacy/allow-deletes");
+                        + " /legacy/allow-deletes /upstream");
         add(Rule.ORDER, "POST DELETE", "/catamaran/v1", "/legacy/switch");
     }
 

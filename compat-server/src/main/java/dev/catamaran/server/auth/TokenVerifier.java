@@ -40,7 +40,7 @@ public final class TokenVerifier {
      * Nacos reads Base64 leniently: it trims other characters at both ends, needs no padding and
      * drops a lone last character. Versions 2.0.4 to 2.1 take any other text as it is.
      */
-    private static Optional<byte[]> key(String secret) {
+    public static Optional<byte[]> key(String secret) {
         String text = secret.replaceAll("^[^A-Za-z0-9+/]+|[^A-Za-z0-9+/]+$", "");
         byte[] key =
                 text.matches("[A-Za-z0-9+/]*")

@@ -177,7 +177,7 @@ public final class UpstreamUsers implements UserDirectory {
     @Override
     public String login(String username, String password) {
         Routing now = routing.get();
-        if (now.forReads().isEmpty()) {
+        if (now.forLogins().isEmpty()) {
             throw AccessDenied.notNow("the password cannot be checked: " + now.whyNone());
         }
         if (!logins.tryAcquire()) {
@@ -187,7 +187,7 @@ public final class UpstreamUsers implements UserDirectory {
         try {
             SimpleHttpResponse response =
                     client.post(
-                                    now.forReads().get(0),
+                                    now.forLogins().get(0),
                                     "/v1/auth/users/login",
                                     "username="
                                             + URLEncoder.encode(username, UTF_8)

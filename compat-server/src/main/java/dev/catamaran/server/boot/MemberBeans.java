@@ -226,7 +226,7 @@ class MemberBeans {
         return new RpcPort(
                 new ServerRequestHandler(
                         roster,
-                        settings.identityHeaders(),
+                        settings.requiredIdentityHeaders(),
                         distro,
                         balancer,
                         notices::toCompanions));

@@ -10,6 +10,7 @@ import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.OutOfService;
+import dev.catamaran.server.member.PeerRefusals;
 import dev.catamaran.server.member.Strangers;
 import dev.catamaran.server.mirror.Mirror;
 import dev.catamaran.server.mirror.MirrorSettings;
@@ -202,6 +203,7 @@ class TransitionBeans {
             MemberRoster roster,
             ServerSettings settings,
             HandOverCheck handOver,
+            PeerRefusals refusals,
             UpstreamWatch upstreams,
             TransitionWatch watch) {
         return new Preflight(
@@ -211,6 +213,7 @@ class TransitionBeans {
                         roster::otherPlans,
                         roster::configGroup,
                         handOver)
+                .withRefusals(refusals)
                 .withUpstreams(upstreams, () -> watch.view().upgrade().phase() == Phase.FINALIZED);
     }
 

@@ -4,7 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.member.MemberList;
+import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.OutOfService;
+import dev.catamaran.server.member.PeerRefusals;
+import dev.catamaran.server.member.SourceAddress;
 import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.naming.PersistentRegistry;
 import dev.catamaran.server.relay.HttpRelay;
@@ -78,10 +81,16 @@ class WebBeans {
     }
 
     @Bean
+    PeerRefusals peerRefusals(MemberList list) {
+        return new PeerRefusals(() -> list.get().listed(), System::nanoTime);
+    }
+
+    @Bean
     FilterRegistrationBean<AccessFilter> accessFilter(
             ServerSettings settings,
             Authenticator authenticator,
             MemberList list,
+            PeerRefusals refusals,
             @Qualifier("handlerExceptionResolver") HandlerExceptionResolver errors) {
         FilterRegistrationBean<AccessFilter> bean =
                 new FilterRegistrationBean<>(
@@ -89,6 +98,7 @@ class WebBeans {
                                 authenticator,
                                 settings.identityHeaders(),
                                 () -> list.get().listed(),
+                                refusals,
                                 errors));
         bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 4);
         bean.setAsyncSupported(true);
@@ -97,13 +107,25 @@ class WebBeans {
 
     @Bean
     FilterRegistrationBean<MemberFilter> memberFilter(
-            ServerSettings settings, MemberList list, HomeCluster cluster) {
+            ServerSettings settings,
+            MemberList list,
+            HomeCluster cluster,
+            MemberRoster roster,
+            PeerRefusals refusals) {
         MemberFilter filter =
                 new MemberFilter(
                         list.get(),
                         now -> settings.legacy(now).members(),
-                        settings.identityHeaders(),
-                        cluster);
+                        settings.requiredIdentityHeaders(),
+                        cluster,
+                        source ->
+                                roster.members().stream()
+                                        .anyMatch(
+                                                member ->
+                                                        member.mayBeNacos()
+                                                                && SourceAddress.mayBe(
+                                                                        member.address(), source)),
+                        refusals);
         list.onChange(filter::admit);
         FilterRegistrationBean<MemberFilter> bean = new FilterRegistrationBean<>(filter);
         bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);

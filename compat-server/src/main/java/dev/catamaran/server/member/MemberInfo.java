@@ -163,6 +163,11 @@ public record MemberInfo(
         return reach.reachable();
     }
 
+    /** Whether Nacos may run at its address: a member that is down may have been rolled back. */
+    public boolean mayBeNacos() {
+        return !self && !(kind == Kind.CATAMARAN && reachable().orElse(true));
+    }
+
     /** Port of the member's raft endpoint: constant offset, never read from metadata. */
     public static int raftPort(int httpPort) {
         return httpPort - 1000;

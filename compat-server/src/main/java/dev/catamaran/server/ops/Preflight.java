@@ -6,6 +6,7 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.server.member.ConfigGroup;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.member.PeerRefusals;
 import dev.catamaran.server.member.SameMember;
 import dev.catamaran.server.naming.HandOverCheck.Conflicts;
 import dev.catamaran.server.relay.Routing;
@@ -34,12 +35,6 @@ public final class Preflight {
 
     private static final MemberVersion WITHOUT_THE_MACHINERY = version("2.2.0");
 
-    /** The first of 1.x that can send an identity (spec: legacy-raft 2). */
-    private static final MemberVersion IDENTITY_OF_1X = version("1.4.1");
-
-    /** The first of 2.x whose reports carry it (spec: upgrade-machinery 1). */
-    private static final MemberVersion IDENTITY_OF_2X = version("2.0.3");
-
     private static final int MAX_NAMED = 20;
 
     private final MemberDirectory members;
@@ -49,6 +44,7 @@ public final class Preflight {
     private final Supplier<ConfigGroup> configGroup;
     private final Supplier<Conflicts> conflicts;
     private Supplier<List<Finding>> upstream = List::of;
+    private Supplier<List<PeerRefusals.Refusal>> refusals = List::of;
 
     private static MemberVersion version(String text) {
         return MemberVersion.parse(text).orElseThrow();
@@ -104,6 +100,12 @@ public final class Preflight {
         return this;
     }
 
+    /** Also finds the listed servers whose calls this member refuses. */
+    public Preflight withRefusals(PeerRefusals refused) {
+        refusals = refused::recent;
+        return this;
+    }
+
     static List<Finding> lastUpstream(Routing routing, List<String> planned) {
         List<Upstream> nacos = routing.servers().stream().filter(Upstream::member).toList();
         List<Upstream> companions =
@@ -154,12 +156,7 @@ public final class Preflight {
         List<String> forgetful =
                 all.stream().filter(Preflight::forgets).map(MemberInfo::address).toList();
         List<Finding> findings = new ArrayList<>();
-        if (identity != IdentityKind.NONE) {
-            all.stream()
-                    .filter(Preflight::sendsNoIdentity)
-                    .map(Preflight::refused)
-                    .forEach(findings::add);
-        }
+        refusals.get().forEach(refusal -> findings.add(refused(refusal)));
         otherPolicies.get().forEach((member, policies) -> findings.add(differs(member, policies)));
         otherPlans.get().forEach((member, plan) -> findings.add(goesBy(member, plan)));
         ConfigGroup group = configGroup.get();
@@ -270,32 +267,14 @@ public final class Preflight {
                         + " status of each says what keeps it from going by that");
     }
 
-    /** No version is one below 1.3, which names none. */
-    private static boolean sendsNoIdentity(MemberInfo member) {
-        Optional<MemberVersion> version = member.version().flatMap(MemberVersion::parse);
-        return member.kind() == MemberInfo.Kind.REAL
-                && version.map(
-                                known ->
-                                        known.compareTo(
-                                                        known.below2()
-                                                                ? IDENTITY_OF_1X
-                                                                : IDENTITY_OF_2X)
-                                                < 0)
-                        .orElse(true);
-    }
-
-    private static Finding refused(MemberInfo member) {
+    private static Finding refused(PeerRefusals.Refusal refusal) {
         return new Finding(
-                "identity-not-sent",
-                member.address(),
-                "an identity is configured here, and version "
-                        + member.version().orElse("none (below 1.3)")
-                        + " sends none in its reports to members",
-                "its reports are refused with 403: it takes this member for SUSPICIOUS or DOWN in"
-                        + " turn with UP, and a planned 1.x server cannot share its raft with it",
-                "leave catamaran.identity.key and catamaran.identity.value unset on every member"
-                        + " until this server is replaced; the source address is checked all the"
-                        + " same");
+                "peer-refused",
+                refusal.peer(),
+                "this member refused its call of " + refusal.path() + ": " + refusal.reason(),
+                "it may take this member for DOWN, and its instances and changes may not arrive"
+                    + " here",
+                refusal.remedy());
     }
 
     private static boolean forgets(MemberInfo member) {

@@ -141,10 +141,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
             RelayRoutes.Kind kind)
             throws IOException, Refused {
         Routing now = routing.get();
-        boolean writes =
-                kind == RelayRoutes.Kind.CONFIG_WRITE || kind == RelayRoutes.Kind.OTHER_WRITE;
-        List<Upstream> servers = writes ? now.forWrites() : now.forReads();
-        if (servers.isEmpty()) {
+        // a write waits a moment for a server, unless none is listed or configured
+        if (kind.writes() ? now.isEmpty() : now.forReads().isEmpty()) {
             throw now.isEmpty() && !RelayRoutes.isConfig(path)
                     ? new Refused(501, now.whyNone())
                     : notNow(now.whyNone());
@@ -172,18 +170,15 @@ public final class HttpRelay implements Filter, AutoCloseable {
             freeKb.release(unused);
             kb -= unused;
             RelayedRequest relayed = RelayedRequest.of(request, path, body);
-            boolean unheard = kind == RelayRoutes.Kind.CONFIG_WRITE && !servers.get(0).member();
             List<ChangeNotice> changes =
-                    unheard ? relayed.changes(System.currentTimeMillis()) : List.of();
-            if (unheard && changes.isEmpty() && !now.onlyCatamaran()) {
-                throw notNow(
-                        "this call names no single dataId, and a Nacos server may be starting that"
-                                + " would miss it; repeat it when every member answers");
-            }
+                    kind == RelayRoutes.Kind.CONFIG_WRITE
+                            ? relayed.changes(System.currentTimeMillis())
+                            : List.of();
             RelayedCall call =
                     new RelayedCall(
                             relayed,
                             kind,
+                            () -> targets(path, kind, !changes.isEmpty()),
                             request.startAsync(),
                             response,
                             contextPath,
@@ -192,12 +187,12 @@ public final class HttpRelay implements Filter, AutoCloseable {
             int held = kb;
             open.add(call);
             started = true;
-            call.send(servers)
+            call.start()
                     .thenAccept(
                             status -> {
                                 open.remove(call);
                                 freeKb.release(held);
-                                if (status < 400 || status >= 500) {
+                                if (call.reachedCompanion() && (status < 400 || status >= 500)) {
                                     changes.forEach(notices::toMembers);
                                 }
                             });
@@ -206,6 +201,25 @@ public final class HttpRelay implements Filter, AutoCloseable {
                 freeKb.release(kb);
             }
         }
+    }
+
+    private RelayedCall.Targets targets(String path, RelayRoutes.Kind kind, boolean namesKeys) {
+        Routing now = routing.get();
+        if (!kind.writes()) {
+            return new RelayedCall.Targets(
+                    RelayRoutes.isLogin(path) ? now.forLogins() : now.forReads(), now.whyNone());
+        }
+        List<Upstream> servers = now.forWrites();
+        if (kind == RelayRoutes.Kind.CONFIG_WRITE
+                && !namesKeys
+                && !now.onlyCatamaran()
+                && servers.stream().anyMatch(server -> !server.member())) {
+            return new RelayedCall.Targets(
+                    List.of(),
+                    "this call names no single dataId, and a Nacos server may be starting that"
+                            + " would miss it; repeat it when every member answers");
+        }
+        return new RelayedCall.Targets(servers, now.whyNone());
     }
 
     /** Ends the calls to servers that are down: a long poll there would miss changes. */

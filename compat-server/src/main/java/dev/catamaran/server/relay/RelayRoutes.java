@@ -17,7 +17,11 @@ public final class RelayRoutes {
         /** It changes users, roles or namespaces, which servers read from the database. */
         OTHER_WRITE,
         /** A configuration path that is not relayed. It must not be answered with 404. */
-        REFUSED
+        REFUSED;
+
+        boolean writes() {
+            return this == CONFIG_WRITE || this == OTHER_WRITE;
+        }
     }
 
     private static final List<String> CONFIG =
@@ -68,6 +72,10 @@ public final class RelayRoutes {
         return read && (PAGES.contains(path) || isBelow(PAGE_FOLDERS, path))
                 ? Optional.of(Kind.READ)
                 : Optional.empty();
+    }
+
+    static boolean isLogin(String path) {
+        return LOGINS.contains(path);
     }
 
     static boolean isConfig(String path) {

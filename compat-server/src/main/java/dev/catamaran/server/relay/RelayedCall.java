@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.EntityDetails;
 import org.apache.hc.core5.http.Header;
@@ -39,6 +41,16 @@ final class RelayedCall {
     private static final int BUFFER_BYTES = 8 << 10;
     private static final int UNAVAILABLE = 503;
 
+    /** How long an unsent write waits: half of the 3 s in which a client may also try elsewhere. */
+    private static final Duration WRITE_HOLD = Duration.ofMillis(1_500);
+
+    private static final long RETRY_MS = 100;
+
+    /** The servers that can take the call now, and what to answer if there is none. */
+    record Targets(List<Upstream> servers, String whyNone) {}
+
+    private final long holdEndNanos = System.nanoTime() + WRITE_HOLD.toNanos();
+    private final Supplier<Targets> targets;
     private final RelayedRequest request;
     private final RelayRoutes.Kind kind;
     private final AsyncContext async;
@@ -52,6 +64,7 @@ final class RelayedCall {
     RelayedCall(
             RelayedRequest request,
             RelayRoutes.Kind kind,
+            Supplier<Targets> targets,
             AsyncContext async,
             HttpServletResponse response,
             String contextPath,
@@ -59,6 +72,7 @@ final class RelayedCall {
             Executor writers) {
         this.request = request;
         this.kind = kind;
+        this.targets = targets;
         this.async = async;
         this.response = response;
         this.contextPath = contextPath;
@@ -73,7 +87,39 @@ final class RelayedCall {
      *
      * @return the status that the caller got, when the call has ended
      */
-    CompletableFuture<Integer> send(List<Upstream> servers) {
+    CompletableFuture<Integer> start() {
+        route();
+        return status;
+    }
+
+    /** Whether the call may have reached a companion. */
+    boolean reachedCompanion() {
+        Attempt last = attempt;
+        return last != null && !last.server.member();
+    }
+
+    private void route() {
+        Targets now = targets.get();
+        if (now.servers().isEmpty()) {
+            holdOrRefuse(now.whyNone());
+        } else {
+            send(now.servers());
+        }
+    }
+
+    /** Routes a write that no server has received again after a pause, or refuses the call. */
+    private void holdOrRefuse(String reason) {
+        attempt = null;
+        if (kind.writes() && System.nanoTime() - holdEndNanos < 0) {
+            CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, writers)
+                    .execute(this::route);
+        } else {
+            status.complete(UNAVAILABLE);
+            refuse(async, response, UNAVAILABLE, "not now: " + reason);
+        }
+    }
+
+    private void send(List<Upstream> servers) {
         Attempt next = new Attempt(servers.get(0), servers.subList(1, servers.size()));
         attempt = next;
         CompletableFuture<Boolean> sent = client.send(request.to(next.server), next, silence());
@@ -84,7 +130,6 @@ final class RelayedCall {
                         sent.completeExceptionally(failure);
                     }
                 });
-        return status;
     }
 
     private Duration silence() {
@@ -185,15 +230,20 @@ final class RelayedCall {
                             || (kind == RelayRoutes.Kind.READ
                                     && !(failure instanceof Abandoned)))) {
                 send(others);
+            } else if (notSent) {
+                writers.execute(
+                        () ->
+                                holdOrRefuse(
+                                        "the Nacos server "
+                                                + server.address()
+                                                + " cannot be reached; try again"));
             } else {
-                writers.execute(() -> fail(notSent ? "cannot be reached" : "did not answer"));
+                writers.execute(() -> fail("did not answer"));
             }
         }
 
         private void fail(String what) {
-            boolean unknown =
-                    (kind == RelayRoutes.Kind.CONFIG_WRITE || kind == RelayRoutes.Kind.OTHER_WRITE)
-                            && !what.startsWith("cannot");
+            boolean unknown = kind.writes();
             status.complete(UNAVAILABLE);
             refuse(
                     async,

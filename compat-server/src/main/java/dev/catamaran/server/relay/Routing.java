@@ -1,19 +1,26 @@
 package dev.catamaran.server.relay;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides which Nacos servers get which calls. Pure.
  *
  * <p>Nacos members and companions do not notify each other, so only one side takes writes: the
- * members while one of them is listed, even if it is down, and otherwise the companions.
+ * members while one of them is listed, even if it is down, and otherwise the companions. An order
+ * can move the writes to the companions earlier; members then carry the notices both ways.
  *
  * @param servers in this member's order of preference
  * @param allTried whether every other member has been called since this member started
  * @param onlyCatamaran whether every member answers as Catamaran, so that no Nacos server can be
  *     starting at a listed address
+ * @param prefersCompanions whether companions get all calls, by order, as long as one is up
  */
-public record Routing(List<Upstream> servers, boolean allTried, boolean onlyCatamaran) {
+public record Routing(
+        List<Upstream> servers,
+        boolean allTried,
+        boolean onlyCatamaran,
+        boolean prefersCompanions) {
 
     static final Routing UNKNOWN = new Routing(List.of(), false, false);
 
@@ -21,7 +28,23 @@ public record Routing(List<Upstream> servers, boolean allTried, boolean onlyCata
         servers = List.copyOf(servers);
     }
 
+    /** The routing without an order. */
+    public Routing(List<Upstream> servers, boolean allTried, boolean onlyCatamaran) {
+        this(servers, allTried, onlyCatamaran, false);
+    }
+
+    public List<Upstream> companionsUp() {
+        return servers.stream().filter(server -> server.isUp() && !server.member()).toList();
+    }
+
+    private boolean isHandedOver() {
+        return prefersCompanions && !companionsUp().isEmpty();
+    }
+
     public List<Upstream> forWrites() {
+        if (isHandedOver()) {
+            return companionsUp();
+        }
         if (!allTried) {
             return List.of();
         }
@@ -38,9 +61,23 @@ public record Routing(List<Upstream> servers, boolean allTried, boolean onlyCata
 
     /** Companions get the members' change notices, so they can answer while no member does. */
     public List<Upstream> forReads() {
+        if (isHandedOver()) {
+            return companionsUp();
+        }
         List<Upstream> up = servers.stream().filter(Upstream::isUp).toList();
         List<Upstream> members = up.stream().filter(Upstream::member).toList();
         return members.isEmpty() ? up : members;
+    }
+
+    /**
+     * Nacos 2.x refuses every password until it has loaded its users, some seconds after it begins
+     * to answer. Companions were started long before, so they come first.
+     */
+    public List<Upstream> forLogins() {
+        List<Upstream> readers = forReads();
+        return readers.stream().anyMatch(Upstream::hasGrpc)
+                ? Stream.concat(companionsUp().stream(), readers.stream()).distinct().toList()
+                : readers;
     }
 
     /** A gRPC connection carries writes too. */

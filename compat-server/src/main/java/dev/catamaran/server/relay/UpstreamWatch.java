@@ -45,6 +45,7 @@ public final class UpstreamWatch implements Supplier<Routing> {
     private final Map<URI, Health> health = new HashMap<>();
     private final List<Consumer<Routing>> listeners = new CopyOnWriteArrayList<>();
     private volatile Routing routing = Routing.UNKNOWN;
+    private boolean prefersCompanions;
 
     private static final class Health {
         private Upstream.State state = Upstream.State.UNTRIED;
@@ -58,7 +59,10 @@ public final class UpstreamWatch implements Supplier<Routing> {
         this.client = client;
     }
 
-    /** Probes from now on; {@code thread} is the caller's, and runs the listeners too. */
+    /**
+     * Probes from now on; {@code thread} is the caller's, and runs the listeners except after an
+     * order.
+     */
     public void start(ScheduledExecutorService thread) {
         thread.scheduleWithFixedDelay(
                 Steady.work("probing-upstreams", () -> probeAll(thread)),
@@ -76,7 +80,17 @@ public final class UpstreamWatch implements Supplier<Routing> {
         return routing;
     }
 
-    private void probeAll(Executor thread) {
+    /**
+     * Sends all calls to the companions although a Nacos 1.x server is listed, or ends that. It
+     * also ends when no such server is listed any more.
+     */
+    public synchronized void preferCompanions(boolean prefer) {
+        LOG.info("upstream-ordered writes={}", prefer ? "companion" : "auto");
+        prefersCompanions = prefer;
+        update();
+    }
+
+    private synchronized void probeAll(Executor thread) {
         update();
         for (Upstream server : routing.servers()) {
             Health known = requireNonNull(health.get(server.base()));
@@ -95,7 +109,8 @@ public final class UpstreamWatch implements Supplier<Routing> {
         }
     }
 
-    private void record(Upstream server, Health known, int status, @Nullable Throwable failure) {
+    private synchronized void record(
+            Upstream server, Health known, int status, @Nullable Throwable failure) {
         Upstream.State before = known.state;
         known.probing = false;
         known.failures = status == 200 ? 0 : known.failures + 1;
@@ -138,6 +153,7 @@ public final class UpstreamWatch implements Supplier<Routing> {
                                 servers.putIfAbsent(
                                         base, new Upstream(base, false, true, state(base))));
         health.keySet().retainAll(servers.keySet());
+        prefersCompanions &= servers.values().stream().anyMatch(server -> !server.hasGrpc());
         // each member prefers another server, and keeps to it while it is up
         List<Upstream> preferred = new ArrayList<>(servers.values());
         Collections.rotate(preferred, members.addresses().indexOf(members.self()));
@@ -153,7 +169,8 @@ public final class UpstreamWatch implements Supplier<Routing> {
                                 .allMatch(
                                         member ->
                                                 member.kind() == MemberInfo.Kind.CATAMARAN
-                                                        && member.reachable().orElse(false)));
+                                                        && member.reachable().orElse(false)),
+                        prefersCompanions);
         if (!next.equals(routing)) {
             routing = next;
             listeners.forEach(listener -> listener.accept(next));

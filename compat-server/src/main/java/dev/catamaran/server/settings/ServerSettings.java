@@ -6,7 +6,9 @@ import dev.catamaran.judgement.JudgeSettings;
 import dev.catamaran.judgement.JudgeSettings.DowngradePolicy;
 import dev.catamaran.judgement.JudgeSettings.UpgradePolicy;
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.server.auth.AuthSettings;
+import dev.catamaran.server.auth.TokenVerifier;
 import dev.catamaran.server.client.Ipv4Network;
 import dev.catamaran.server.health.CheckReach;
 import dev.catamaran.server.member.HttpMemberClient;
@@ -202,8 +204,26 @@ public record ServerSettings(
                 .withContextPath(relay.contextPath());
     }
 
-    /** The header by which members identify each other; empty if none is configured. */
+    /**
+     * The header that this member sends to servers, and takes from them in place of a login: the
+     * configured identity or, with logins on, the one derived from the token secret.
+     */
     public Map<String, String> identityHeaders() {
+        if (identity.isPresent() || !login.enabled()) {
+            return requiredIdentityHeaders();
+        }
+        return login.secrets().stream()
+                .flatMap(secret -> TokenVerifier.key(secret).stream())
+                .findFirst()
+                .map(key -> Map.of(DerivedIdentity.KEY, DerivedIdentity.value(key)))
+                .orElse(Map.of());
+    }
+
+    /**
+     * The header that other members must show; empty if none is configured. The derived identity is
+     * not required, because members of earlier releases do not send it.
+     */
+    public Map<String, String> requiredIdentityHeaders() {
         return identity.map(pair -> Map.of(pair.key(), pair.value())).orElse(Map.of());
     }
 

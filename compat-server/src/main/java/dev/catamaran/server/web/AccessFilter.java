@@ -10,6 +10,7 @@ import dev.catamaran.server.auth.Action;
 import dev.catamaran.server.auth.AuthSettings;
 import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.auth.Credentials;
+import dev.catamaran.server.member.PeerRefusals;
 import dev.catamaran.server.member.SourceAddress;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.ops.Callers;
@@ -22,7 +23,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +47,7 @@ public final class AccessFilter implements Filter {
     private final AuthSettings settings;
     private final Map<String, String> identity;
     private final Supplier<List<String>> members;
+    private final PeerRefusals refusals;
     private final HandlerExceptionResolver errors;
 
     /** The error body of a Nacos server, which its console and clients read. */
@@ -63,7 +64,9 @@ public final class AccessFilter implements Filter {
             Authenticator authenticator,
             Map<String, String> identity,
             Supplier<List<String>> members,
+            PeerRefusals refusals,
             HandlerExceptionResolver errors) {
+        this.refusals = refusals;
         this.authenticator = authenticator;
         this.settings = authenticator.settings();
         this.identity = Map.copyOf(identity);
@@ -80,6 +83,15 @@ public final class AccessFilter implements Filter {
         try {
             check(request);
         } catch (AccessDenied denied) {
+            if (denied.status() == AccessDenied.FORBIDDEN && hasServerAgent(request)) {
+                refusals.add(
+                        request.getRemoteAddr(),
+                        request.getServletPath(),
+                        "it shows neither this member's server identity nor a valid login: "
+                                + denied.reason(),
+                        "give this member the server identity and the token secret with which that"
+                            + " server runs");
+            }
             String error =
                     denied.status() == AccessDenied.FORBIDDEN ? "Forbidden" : "Service Unavailable";
             ErrorBody body =
@@ -173,12 +185,17 @@ public final class AccessFilter implements Filter {
                                                                 request.getHeader(pair.getKey()),
                                                                 "")));
         boolean trustedAgent =
-                settings.enabled()
-                        && settings.trustsServerAgent()
-                        && Collections.list(request.getHeaders("User-Agent")).stream()
-                                .anyMatch(agent -> agent.startsWith("Nacos-Server"));
+                settings.enabled() && settings.trustsServerAgent() && hasServerAgent(request);
         return (identified || trustedAgent)
                 && !SourceAddress.membersAt(members.get(), request.getRemoteAddr()).isEmpty();
+    }
+
+    /**
+     * Only the first user agent counts, as in Nacos. When 1.3 forwards a client's call it adds its
+     * own after the client's, and leaves it to the receiver to check the client's login.
+     */
+    static boolean hasServerAgent(HttpServletRequest request) {
+        return requireNonNullElse(request.getHeader("User-Agent"), "").startsWith("Nacos-Server");
     }
 
     /**

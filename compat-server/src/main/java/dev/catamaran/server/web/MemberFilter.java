@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.HostAddresses;
+import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.PeerRefusals;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -28,11 +30,13 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Lets only members reach the paths on which members talk to each other: by source address, and by
- * the shared identity when one is configured. (Real servers check neither: spec legacy-raft 9.2.)
+ * Lets only listed servers reach the paths on which servers talk to each other. Nacos leaves these
+ * paths open (spec: legacy-raft 9.2) and may send no identity, or an outdated one, so its source
+ * address is enough. Catamaran members must also show the identity, if one is configured.
  */
 public final class MemberFilter implements Filter {
 
@@ -71,6 +75,8 @@ public final class MemberFilter implements Filter {
     private final Function<Membership, List<String>> raft;
     private final Map<String, String> identity;
     private final Supplier<String> cluster;
+    private final Predicate<String> mayBeNacos;
+    private final PeerRefusals refusals;
     private final Resolver resolver;
     private final LongSupplier nanoTime;
     private final ConcurrentCallLimiter calls = new ConcurrentCallLimiter(MAX_CALLS);
@@ -97,13 +103,24 @@ public final class MemberFilter implements Filter {
      * @param raft which members of a list are in the legacy raft
      * @param identity header name to secret; empty when none is configured
      * @param cluster id of the cluster that this member belongs to; empty text while there is none
+     * @param mayBeNacos whether a Nacos server may be running at an IP address
      */
     public MemberFilter(
             Membership first,
             Function<Membership, List<String>> raft,
             Map<String, String> identity,
-            Supplier<String> cluster) {
-        this(first, raft, identity, cluster, MemberFilter::lookUp, System::nanoTime);
+            Supplier<String> cluster,
+            Predicate<String> mayBeNacos,
+            PeerRefusals refusals) {
+        this(
+                first,
+                raft,
+                identity,
+                cluster,
+                mayBeNacos,
+                refusals,
+                MemberFilter::lookUp,
+                System::nanoTime);
     }
 
     MemberFilter(
@@ -111,11 +128,15 @@ public final class MemberFilter implements Filter {
             Function<Membership, List<String>> raft,
             Map<String, String> identity,
             Supplier<String> cluster,
+            Predicate<String> mayBeNacos,
+            PeerRefusals refusals,
             Resolver resolver,
             LongSupplier nanoTime) {
         this.raft = requireNonNull(raft, "raft is null");
         this.identity = Map.copyOf(identity);
         this.cluster = requireNonNull(cluster, "cluster is null");
+        this.mayBeNacos = mayBeNacos;
+        this.refusals = refusals;
         this.resolver = requireNonNull(resolver, "resolver is null");
         this.nanoTime = requireNonNull(nanoTime, "nanoTime is null");
         this.members = requireNonNull(first, "first is null");
@@ -199,15 +220,29 @@ public final class MemberFilter implements Filter {
         String source = requireNonNull(request.getRemoteAddr(), "source is null");
         if (isForMembers(http, path)) {
             if (!mayCall(http, path, source) && !(lookAgain() && mayCall(http, path, source))) {
-                refuse(response, "source address " + source + " is no member's");
+                refuse(
+                        http,
+                        response,
+                        "source address " + source + " is no member's",
+                        "give all servers the same member list, and all members the same"
+                            + " catamaran.planned");
                 return;
             }
-            if (!identified(http)) {
-                refuse(response, "the identity header of members is missing or wrong");
+            if (!identified(http) && !isFromNacos(http, path, source)) {
+                refuse(
+                        http,
+                        response,
+                        "the identity header of members is missing or wrong",
+                        "give all members the same server identity, and restart those that had"
+                            + " another");
                 return;
             }
             if (isOfAnotherCluster(http, path)) {
-                refuse(response, "the caller belongs to another cluster; this is " + cluster.get());
+                refuse(
+                        http,
+                        response,
+                        "the caller belongs to another cluster; this is " + cluster.get(),
+                        "correct the member list, or start that member on an empty home");
                 return;
             }
         }
@@ -243,6 +278,12 @@ public final class MemberFilter implements Filter {
                 && Belonging.differ(theirs, cluster.get());
     }
 
+    private boolean isFromNacos(HttpServletRequest request, String path, String source) {
+        return !below(OF_PLANNED, path)
+                && !HttpMemberClient.USER_AGENT.equals(request.getHeader("User-Agent"))
+                && mayBeNacos.test(source);
+    }
+
     private boolean identified(HttpServletRequest request) {
         for (Map.Entry<String, String> expected : identity.entrySet()) {
             String given = request.getHeader(expected.getKey());
@@ -255,7 +296,13 @@ public final class MemberFilter implements Filter {
         return true;
     }
 
-    private static void refuse(ServletResponse response, String because) throws IOException {
+    private void refuse(
+            HttpServletRequest request, ServletResponse response, String because, String remedy)
+            throws IOException {
+        // Nacos marks its reports with a header instead of its user agent.
+        if (AccessFilter.hasServerAgent(request) || request.getHeader("Nacos-Server") != null) {
+            refusals.add(request.getRemoteAddr(), request.getServletPath(), because, remedy);
+        }
         HttpServletResponse http = (HttpServletResponse) response;
         http.setStatus(HttpServletResponse.SC_FORBIDDEN);
         http.setContentType("text/plain;charset=UTF-8");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.legacyraft.wire.PeerForm;
 import dev.catamaran.legacyraft.wire.WireLimits;
+import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -200,6 +201,7 @@ class RaftEndpointsTest {
     @Test
     void hearsOnlyMembersThatKnowTheSecret() throws Exception {
         String secret = IDENTITY + ": " + SECRET + "\r\n";
+        String member = "User-Agent: " + HttpMemberClient.USER_AGENT + "\r\n";
         for (String path :
                 new String[] {
                     RAFT + "/datum?keys=x",
@@ -210,8 +212,8 @@ class RaftEndpointsTest {
                 }) {
             String get = "GET " + path;
             assertThat(raw("127.0.0.2", get, secret)).as(path).startsWith("HTTP/1.1 403");
-            assertThat(raw("127.0.0.1", get, "")).as(path).startsWith("HTTP/1.1 403");
-            assertThat(raw("127.0.0.1", get, IDENTITY + ": S3cret\r\n"))
+            assertThat(raw("127.0.0.1", get, member)).as(path).startsWith("HTTP/1.1 403");
+            assertThat(raw("127.0.0.1", get, member + IDENTITY + ": S3cret\r\n"))
                     .as(path)
                     .startsWith("HTTP/1.1 403")
                     .contains("identity header of members is missing or wrong");
@@ -219,6 +221,9 @@ class RaftEndpointsTest {
         assertThat(raw("127.0.0.1", "GET " + RAFT + "/datum?keys=x", secret))
                 .startsWith("HTTP/1.1 200")
                 .contains("[null]");
+        assertThat(raw("127.0.0.1", "GET " + RAFT + "/datum?keys=x", ""))
+                .as("Nacos 1.3 has no identity")
+                .startsWith("HTTP/1.1 200");
         assertThat(raw("127.0.0.2", "GET " + RAFT + "/peer", "")).startsWith("HTTP/1.1 200");
         assertThat(raw("127.0.0.2", "GET " + RAFT + "/state", ""))
                 .contains("Cache-Control: no-cache", "Content-Encode: gzip");

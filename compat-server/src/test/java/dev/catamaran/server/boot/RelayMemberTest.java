@@ -141,6 +141,54 @@ class RelayMemberTest {
     }
 
     @Test
+    void passesOnALargePublishWithAChineseDataId() throws Exception {
+        upstream.on("/v1/cs/configs", "true");
+        String query = "dataId=%E8%AE%A2%E5%8D%95.yaml&group=G";
+        String form = "content=" + "x".repeat(3 << 20);
+
+        assertThat(
+                        member.send(
+                                "POST",
+                                "/registry/v1/cs/configs?" + query,
+                                form,
+                                "Content-Type",
+                                "application/x-www-form-urlencoded"))
+                .isEqualTo("200 true");
+        assertThat(upstream.requests(query))
+                .singleElement()
+                .matches(request -> request.body().equals(form));
+    }
+
+    @Test
+    void aWriteWaitsForAnUpstreamThatComesBack() throws Exception {
+        upstream.on("/v1/cs/configs", "true");
+        upstream.on(
+                "/v1/cs/health", exchange -> ScriptedUpstream.answer(exchange, 503, "starting"));
+        await().until(() -> member.bean(UpstreamWatch.class).get().forWrites().isEmpty());
+
+        upstream.on("/v1/cs/health", "UP");
+
+        assertThat(member.send("POST", CONFIG + "&content=held", "")).isEqualTo("200 true");
+        assertThat(upstream.requests("content=held")).hasSize(1);
+    }
+
+    @Test
+    void theOrderForTheCompanionNeedsAnAdminAndEndsWithoutNacos1() throws Exception {
+        String path = "/catamaran/v1/upstream";
+        String root = "Bearer " + Tokens.of("root");
+
+        assertThat(as("writer", "POST", path)).startsWith("403 ");
+        for (String bad : new String[] {"", "null", "{}", "{\"writes\":\"x\"}", "["}) {
+            assertThat(member.send("POST", path, bad, "Authorization", root))
+                    .as(bad)
+                    .startsWith("400 ");
+        }
+        assertThat(member.send("POST", path, "{\"writes\":\"companion\"}", "Authorization", root))
+                .isEqualTo(
+                        "200 {\"writes\":\"auto\",\"writesTo\":[\"" + upstream.address() + "\"]}");
+    }
+
+    @Test
     void streamsALargeAnswerAndLeadsRedirectsBackToItself() throws Exception {
         String large = "0123456789".repeat(300_000);
         upstream.on("/js/main.js", large);

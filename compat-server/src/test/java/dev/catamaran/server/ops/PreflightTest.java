@@ -12,6 +12,7 @@ import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberInfo.Kind;
 import dev.catamaran.server.member.MemberInfo.Reach;
 import dev.catamaran.server.member.MemberInfo.Said;
+import dev.catamaran.server.member.PeerRefusals;
 import dev.catamaran.server.naming.HandOverCheck;
 import dev.catamaran.server.settings.IdentityKind;
 import java.util.List;
@@ -22,8 +23,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class PreflightTest {
 
@@ -60,21 +59,25 @@ class PreflightTest {
                 .contains("listed-before-it-listens d");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "'',true", "1.3.2,true", "1.4.0,true", "1.4.1,false", "1.4.2,false",
-        "2.0.0,true", "2.0.2,true", "2.0.3,false", "2.1.2,false", "2.5.0,false"
-    })
-    void tellsWhoseReportsAnIdentityShutsOut(String version, boolean told) {
-        MemberInfo real = info("b", Kind.REAL, version, Reach.GOOD);
-
-        assertThat(checks(true, ours("a"), real).contains("identity-not-sent b")).isEqualTo(told);
-        assertThat(checks(false, ours("a"), real)).doesNotContain("identity-not-sent b");
+    @Test
+    void aServerThatSendsNoIdentityIsNoFinding() {
+        assertThat(checks(true, ours("a"), real("b", "1.3.2", Reach.GOOD))).isEmpty();
     }
 
     @Test
-    void neverTellsThatOfOursOrOfWhoWasNeverHeard() {
-        assertThat(checks(true, ours("a"), MemberInfo.unknown("b", DOWN))).isEmpty();
+    void namesARefusedPeerWithThePathAndTheRemedy() {
+        PeerRefusals refusals = new PeerRefusals(() -> List.of("127.0.0.2:8848"), () -> 0);
+        refusals.add("127.0.0.2", "/nacos/v1/ns/instance", "no login", "correct the secret");
+
+        assertThat(preflight(true, TreeMap::new, NONE, ours("a")).withRefusals(refusals).findings())
+                .singleElement()
+                .satisfies(
+                        finding -> {
+                            assertThat(finding.check()).isEqualTo("peer-refused");
+                            assertThat(finding.member()).isEqualTo("127.0.0.2:8848");
+                            assertThat(finding.evidence()).contains("/nacos/v1/ns/instance");
+                            assertThat(finding.advice()).isEqualTo("correct the secret");
+                        });
     }
 
     @Test

@@ -48,6 +48,38 @@ class RoutingTest {
                 .containsExactly(COMPANION);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UP", "DOWN"})
+    void byOrderTheCompanionGetsEverything(Upstream.State state) {
+        Routing routing = new Routing(List.of(member(state, false), COMPANION), true, false, true);
+
+        assertThat(
+                        List.of(
+                                routing.forWrites(),
+                                routing.forReads(),
+                                routing.forLogins(),
+                                routing.forGrpc()))
+                .containsOnly(List.of(COMPANION));
+    }
+
+    @Test
+    void anOrderHasNoEffectWhileTheCompanionIsDown() {
+        Upstream old = member(Upstream.State.UP, false);
+        Upstream down = new Upstream(COMPANION.base(), false, true, Upstream.State.DOWN);
+
+        assertThat(new Routing(List.of(down, old), true, false, true).forWrites())
+                .containsExactly(old);
+    }
+
+    @Test
+    void loginsGoToTheCompanionBeforeANacos2ThatMayNotKnowItsUsersYet() {
+        Upstream old = member(Upstream.State.UP, false);
+        Upstream current = member(Upstream.State.UP, true);
+
+        assertThat(with(old).forLogins()).containsExactly(old);
+        assertThat(with(current).forLogins()).containsExactly(COMPANION, current);
+    }
+
     @Test
     void nobodyWritesBeforeEveryMemberWasTried() {
         assertThat(new Routing(List.of(COMPANION), false, false).forWrites()).isEmpty();

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.server.lease.HttpLeaseTransport;
 import dev.catamaran.server.member.Belonging;
+import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.PeerRefusals;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,17 +34,58 @@ class MemberFilterTest {
     private long nanos;
     private String method = "POST";
     private int looks;
-    private final MemberFilter filter =
-            new MemberFilter(
-                    Membership.ofPlanned("one:8848", MEMBERS),
-                    Membership::listed,
-                    Map.of(),
-                    () -> "1f-1",
-                    host -> {
-                        looks++;
-                        return names.getOrDefault(host, List.of());
-                    },
-                    () -> nanos);
+    private final PeerRefusals refusals =
+            new PeerRefusals(() -> List.of("10.0.0.1:8848", "10.0.0.2:8848"), () -> nanos);
+    private MemberFilter filter = filter(Map.of());
+
+    /** Nacos runs on server two. */
+    private MemberFilter filter(Map<String, String> identity) {
+        return new MemberFilter(
+                Membership.ofPlanned("one:8848", MEMBERS),
+                Membership::listed,
+                identity,
+                () -> "1f-1",
+                "10.0.0.2"::equals,
+                refusals,
+                host -> {
+                    looks++;
+                    return names.getOrDefault(host, List.of());
+                },
+                () -> nanos);
+    }
+
+    @Test
+    void aNacosServerNeedsNoIdentityOnThePathsThatNacosLeavesOpen() throws Exception {
+        filter = filter(Map.of("who", "me"));
+        for (String path :
+                List.of(
+                        RAFT,
+                        "/nacos/v1/core/cluster/report",
+                        "/nacos/v1/ns/distro/datum",
+                        "/nacos/v1/ns/service/status",
+                        "/nacos/v1/cs/communication/dataChange")) {
+            assertThat(call(path, "10.0.0.2")).as(path).isEqualTo(200);
+            assertThat(call(path, "10.0.0.1")).as("%s from a member", path).isEqualTo(403);
+            assertThat(call(path, "10.0.0.9")).as("%s from a stranger", path).isEqualTo(403);
+        }
+        assertThat(call(HttpLeaseTransport.PATH, "10.0.0.2")).isEqualTo(403);
+        assertThat(refusals.recent()).as("no caller said that it is a server").isEmpty();
+    }
+
+    @Test
+    void aRefusedPeerIsShownForAWhileAndAStrangerNever() throws Exception {
+        filter = filter(Map.of("who", "me"));
+        headers.put("User-Agent", HttpMemberClient.USER_AGENT);
+        headers.put("who", "another");
+
+        assertThat(call(RAFT, "10.0.0.2")).isEqualTo(403);
+        assertThat(call(RAFT, "10.0.0.9")).isEqualTo(403);
+        assertThat(refusals.recent())
+                .map(refusal -> refusal.peer() + " " + refusal.path())
+                .containsExactly("10.0.0.2:8848 " + RAFT);
+        nanos += Duration.ofSeconds(31).toNanos();
+        assertThat(refusals.recent()).isEmpty();
+    }
 
     @Test
     void onlyMembersMayCallTheRaft() throws Exception {
