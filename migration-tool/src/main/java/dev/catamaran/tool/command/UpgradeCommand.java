@@ -15,7 +15,9 @@ import picocli.CommandLine.Spec;
         subcommands = {
             UpgradeInitCommand.class,
             UpgradeRollbackCommand.class,
-            UpgradeHomeCommand.class
+            UpgradeHomeCommand.class,
+            UpgradePortsCommand.class,
+            UpgradeProveCommand.class
         },
         synopsisSubcommandLabel = "[VERB]",
         description = {

@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
  */
 public final class SessionTimeZone {
 
-    private static final Pattern ZONE =
-            Pattern.compile("[?&;](?:serverTimezone|connectionTimeZone)=([^&]+)");
+    /** The driver of Nacos 1.x knows no other option, and without it takes the database's zone. */
+    private static final Pattern ZONE = Pattern.compile("[?&;]serverTimezone=([^&]+)");
+
     private static final Pattern VARIABLES = Pattern.compile("(?<=[?&;]sessionVariables=)[^&]*");
     private static final Pattern LAST_TIME_ZONE = Pattern.compile("(^|,)time_zone='[^']*'$");
 

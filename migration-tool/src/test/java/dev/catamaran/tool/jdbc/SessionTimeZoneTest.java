@@ -33,7 +33,7 @@ class SessionTimeZoneTest {
     @ParameterizedTest
     @ValueSource(strings = {"sql_mode='A,B'", "sql_mode='A,B',time_zone='-01:00'"})
     void keepsOtherSessionVariables(String variables) {
-        String url = URL + "sessionVariables=%s&connectionTimeZone=UTC";
+        String url = URL + "sessionVariables=%s&serverTimezone=UTC";
 
         assertThat(SessionTimeZone.aligned(url.formatted(variables), JULY))
                 .isEqualTo(url.formatted("sql_mode='A,B',time_zone='%2B00:00'"));
@@ -43,7 +43,7 @@ class SessionTimeZoneTest {
     @ValueSource(
             strings = {
                 "jdbc:mysql://db/nacos",
-                URL + "connectionTimeZone=SERVER",
+                URL + "connectionTimeZone=UTC",
                 URL + "serverTimezone=%",
                 "jdbc:postgresql://db/nacos?serverTimezone=UTC"
             })

@@ -1,0 +1,145 @@
+package dev.catamaran.tool.upgrade.node;
+
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.companion.CompanionRefusal;
+import dev.catamaran.tool.companion.SuccessorSettings;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.rebuild.Member;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** A temporary copy of a Nacos 2.x distribution, in a folder that only its owner can read. */
+final class ScratchCopy implements AutoCloseable {
+
+    /** Prefixes of settings that name the cluster, or a port or folder of the real server. */
+    private static final List<String> REMOVED =
+            List.of(
+                    "nacos.member.list",
+                    "address.server.",
+                    "management.server.",
+                    "nacos.istio.",
+                    "nacos.server.grpc.port.",
+                    "server.tomcat.accesslog.");
+
+    private final Path folder;
+    private final Properties settings = new Properties();
+    private boolean keepLogs;
+
+    private ScratchCopy(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Copies scripts and settings, and links the jars. */
+    static ScratchCopy of(Path nacos, Path workDir) throws IOException {
+        for (String needed : List.of("bin/startup.sh", "target/nacos-server.jar", "conf")) {
+            if (!Files.exists(nacos.resolve(needed))) {
+                throw new IOException(
+                        "%s lacks %s. Name an unpacked Nacos 2.x by --nacos."
+                                .formatted(nacos, needed));
+            }
+        }
+        Path parent = Files.createDirectories(workDir).toRealPath();
+        ScratchCopy copy = new ScratchCopy(Files.createTempDirectory(parent, "nacos2-trial-"));
+        try {
+            copy.add(nacos, "bin", false);
+            copy.add(nacos, "conf", false);
+            copy.add(nacos, "target", true);
+            copy.add(nacos, "plugins", true);
+            Files.createDirectory(copy.logs());
+            return copy;
+        } catch (IOException e) {
+            copy.close();
+            throw e;
+        }
+    }
+
+    private void add(Path nacos, String name, boolean link) throws IOException {
+        if (!Files.isDirectory(nacos.resolve(name))) {
+            return;
+        }
+        try (Stream<Path> tree = Files.walk(nacos.resolve(name), FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : tree.filter(Files::isRegularFile).toList()) {
+                Path target = folder.resolve(nacos.relativize(file));
+                Files.createDirectories(target.getParent());
+                if (link) {
+                    Files.createSymbolicLink(target, file.toRealPath());
+                } else {
+                    Files.write(target, Files.readAllBytes(file));
+                }
+            }
+        }
+    }
+
+    /** Gives it the settings of a home, as the only member of a cluster at this address. */
+    void configure(Path home, Member address, Map<String, String> environment)
+            throws IOException, CompanionRefusal {
+        SuccessorSettings.write(folder, home, address, environment);
+        Path file = folder.resolve("conf/application.properties");
+        settings.putAll(NacosProperties.parse(Files.readAllBytes(file)));
+        settings.keySet().removeIf(key -> REMOVED.stream().anyMatch(key.toString()::startsWith));
+        settings.put("server.address", address.host());
+        settings.put("nacos.core.member.lookup.type", "file");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            settings.store(out, null);
+        }
+        Files.writeString(folder.resolve("conf/cluster.conf"), address + "\n");
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    Path logs() {
+        return folder.resolve("logs");
+    }
+
+    String host() {
+        return settings.getProperty("server.address");
+    }
+
+    String port() {
+        return settings.getProperty("server.port");
+    }
+
+    ServerAddress address() {
+        return new ServerAddress(
+                "http://" + host() + ":" + port(),
+                settings.getProperty("server.servlet.contextPath", "").replaceFirst("/$", ""));
+    }
+
+    boolean hasLogins() {
+        return Boolean.parseBoolean(settings.getProperty("nacos.core.auth.enabled"));
+    }
+
+    /** The values of the settings that must not be shown. */
+    List<String> secrets() {
+        return settings.stringPropertyNames().stream()
+                .filter(key -> key.matches("(?i).*(password|secret|identity\\.value).*"))
+                .map(settings::getProperty)
+                .toList();
+    }
+
+    void keepLogs() {
+        keepLogs = true;
+    }
+
+    /** Deletes the copy, whose settings hold secrets. Links are not followed. */
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> tree = Files.walk(folder)) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                if (!keepLogs || !(path.startsWith(logs()) || path.equals(folder))) {
+                    Files.delete(path);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.catamaran.tool.upgrade.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** A Nacos server that its own {@code startup.sh} started, and that cannot outlive this process. */
+final class ScriptedServer implements AutoCloseable {
+
+    /**
+     * Runs {@code startup.sh}, which leaves the server in the background, as a process group, and
+     * kills that group when standard input ends. That also happens if this JVM is killed. Nacos's
+     * {@code shutdown.sh} is no alternative: it finds servers by name, and would stop the real one.
+     *
+     * <p>The later JVM flags win. The small young generation keeps the server from taking memory
+     * that the node's running server needs.
+     */
+    private static final String SUPERVISOR =
+            """
+            set -a
+            [ ! -f conf/catamaran.env ] || . conf/catamaran.env
+            JAVA_OPT="$JAVA_OPT -XX:TieredStopAtLevel=1 $*"
+            CUSTOM_NACOS_MEMORY="$CUSTOM_NACOS_MEMORY -Xms192m -Xmn128m"
+            set +a -m
+            bash bin/startup.sh </dev/null &
+            group=$!
+            set +m
+            alive() { kill -0 -- -$group 2>/dev/null; }
+            stop() {
+              kill -KILL -- -$group 2>/dev/null
+              for _ in {1..50}; do alive && sleep 0.1; done
+            }
+            trap stop EXIT
+            while alive; do read -r -t 1; [ $? -gt 128 ] || break; done
+            """;
+
+    /** Any other variable could override a setting, and the real server will not have it. */
+    private static final List<String> INHERITED =
+            List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
+
+    private final Process supervisor;
+
+    private ScriptedServer(Process supervisor) {
+        this.supervisor = supervisor;
+    }
+
+    static ScriptedServer start(ScratchCopy copy, Path javaHome, Map<String, String> environment)
+            throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                "bash",
+                                "-c",
+                                SUPERVISOR,
+                                "nacos2-trial",
+                                "-Dnacos.server.ip=" + copy.host(),
+                                "-Dserver.address=" + copy.host(),
+                                "-Dserver.port=" + copy.port(),
+                                "-Dnacos.core.member.lookup.type=file",
+                                "-Dnacos.logs.path=" + copy.logs())
+                        .directory(copy.folder().toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(copy.logs().resolve(StartupLog.SCRIPT_OUTPUT).toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        builder.environment().keySet().retainAll(INHERITED);
+        builder.environment().put("JAVA_HOME", javaHome.toAbsolutePath().toString());
+        return new ScriptedServer(builder.start());
+    }
+
+    boolean isAlive() {
+        return supervisor.isAlive();
+    }
+
+    @Override
+    public void close() throws IOException {
+        supervisor.getOutputStream().close();
+        supervisor.onExit().join();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.catamaran.tool.upgrade.node;
+
+import dev.catamaran.tool.companion.CompanionRefusal;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.LiveServer;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.ServerCall;
+import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.upgrade.Ticker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Proves that a node's Nacos 2.x starts with the node's settings, Java and start script, and serves
+ * a login and a config from the real database.
+ *
+ * @param node the node's address in the member list, which names its test config
+ */
+public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path workDir) {
+
+    private static final Duration START_LIMIT = Duration.ofMinutes(4);
+    private static final Duration SERVE_LIMIT = Duration.ofSeconds(15);
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** Supplies an admin's login; asked only if logins are on. */
+    @FunctionalInterface
+    public interface Admin {
+        Credentials read() throws IOException;
+    }
+
+    /** The server did not start or did not serve. Holds no secret. */
+    public static final class Failure extends Exception {
+
+        private final List<String> log;
+
+        Failure(String cause, List<String> log) {
+            super(cause);
+            this.log = List.copyOf(log);
+        }
+
+        /** The end of the server's log. */
+        public List<String> log() {
+            return log;
+        }
+    }
+
+    /**
+     * Starts, tests and stops the server.
+     *
+     * @return what it served, as a sentence
+     * @throws IOException if it could not be set up
+     */
+    public String run(Map<String, String> environment, Admin admin)
+            throws IOException, Failure, InterruptedException {
+        if (!Files.isExecutable(javaHome.resolve("bin/java"))) {
+            // startup.sh would silently take another Java
+            throw new IOException(javaHome + " has no bin/java. Name a JDK or JRE by --java-home.");
+        }
+        try (ScratchCopy copy = ScratchCopy.of(nacos, workDir)) {
+            copy.configure(home, PortCheck.freeLoopbackAddress(), environment);
+            Credentials login = copy.hasLogins() ? admin.read() : Credentials.NONE;
+            if (copy.hasLogins() && login.isNone()) {
+                throw new IOException(
+                        "logins are on. Give an admin's name and password on two lines of standard"
+                                + " input.");
+            }
+            StartupLog log = new StartupLog(copy.logs(), copy.secrets(), login.password());
+            try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
+                awaitReady(server, copy.address(), log);
+                exercise(copy.address(), login, node);
+            } catch (IOException e) {
+                copy.keepLogs();
+                throw new Failure(
+                        "Nacos 2.x of %s: %s. Its logs are in %s"
+                                .formatted(
+                                        node,
+                                        log.redacted(String.valueOf(e.getMessage())),
+                                        copy.logs()),
+                        log.tail());
+            }
+            return "Nacos 2.x started with the settings of %s and served %s."
+                    .formatted(node, login.isNone() ? "a config" : "a login and a config");
+        } catch (CompanionRefusal refusal) {
+            throw new IOException(refusal.getMessage(), refusal);
+        }
+    }
+
+    private static void awaitReady(ScriptedServer server, ServerAddress address, StartupLog log)
+            throws IOException, InterruptedException {
+        long deadline = Ticker.SYSTEM.nowMs() + START_LIMIT.toMillis();
+        while (!isReady(address)) {
+            if (!server.isAlive() || log.reportsFailure()) {
+                throw new IOException("it did not start: " + log.rootCause());
+            }
+            if (Ticker.SYSTEM.nowMs() > deadline) {
+                throw new IOException(
+                        "it was not ready after %d minutes: %s"
+                                .formatted(START_LIMIT.toMinutes(), log.rootCause()));
+            }
+            Ticker.SYSTEM.pause(POLL);
+        }
+    }
+
+    private static boolean isReady(ServerAddress address) {
+        try (LiveServer server =
+                new LiveServer(address, Credentials.NONE, Duration.ZERO, Duration.ofSeconds(5))) {
+            return server.probe(ServerCall.of("GET", "/v1/console/health/readiness")).isOk();
+        } catch (IOException notListening) {
+            return false;
+        }
+    }
+
+    /** Publishes, reads and deletes a config, and checks that logins protect it. */
+    static void exercise(ServerAddress address, Credentials login, Member node)
+            throws IOException, InterruptedException {
+        String dataId = "prove-" + node.toString().replaceAll("[^A-Za-z0-9.]", "-");
+        String content = UUID.randomUUID().toString();
+        try (LiveServer server = new LiveServer(address, login, SERVE_LIMIT);
+                LiveServer anonymous = new LiveServer(address, Credentials.NONE)) {
+            requireOk(server.call(config("POST", dataId).with("content", content)));
+            ServerReply deleted;
+            try {
+                awaitContent(server, dataId, content);
+                if (!login.isNone() && !anonymous.probe(config("GET", dataId)).isForbidden()) {
+                    throw new IOException("logins are on, but it did not refuse an anonymous read");
+                }
+            } finally {
+                deleted = server.call(config("DELETE", dataId));
+            }
+            requireOk(deleted);
+        }
+    }
+
+    /** Nacos fills its cache after it has answered the publish. */
+    private static void awaitContent(LiveServer server, String dataId, String content)
+            throws IOException, InterruptedException {
+        long deadline = Ticker.SYSTEM.nowMs() + SERVE_LIMIT.toMillis();
+        while (!server.call(config("GET", dataId)).text().equals(content)) {
+            if (Ticker.SYSTEM.nowMs() > deadline) {
+                throw new IOException("it took a config, but did not serve the new value");
+            }
+            Ticker.SYSTEM.pause(POLL);
+        }
+    }
+
+    private static ServerCall config(String method, String dataId) {
+        return ServerCall.of(method, "/v1/cs/configs")
+                .with("dataId", dataId)
+                .with("group", "CATAMARAN_UPGRADE");
+    }
+
+    private static void requireOk(ServerReply reply) throws IOException {
+        if (!reply.isOk()) {
+            throw reply.unexpected();
+        }
+    }
+}
