@@ -41,6 +41,7 @@ final class NacosSettings {
                     "server.port",
                     "server.servlet.context",
                     "server.contextPath",
+                    "nacos.naming.expireInstance",
                     "nacos.member.list",
                     "nacos.core.member.lookup.type",
                     "address.server.",
@@ -158,6 +159,12 @@ final class NacosSettings {
         Optional<String> value = get(AUTH + "server.identity.value");
         return get(AUTH + "server.identity.key")
                 .flatMap(key -> value.map(secret -> new ServerSettings.Identity(key, secret)));
+    }
+
+    /** Whether an instance without heartbeats is removed, or only marked unhealthy. */
+    boolean expiresInstances() {
+        String key = "nacos.naming.expireInstance";
+        return get(key).isEmpty() || isOn(key);
     }
 
     /** Empty for the root. */

@@ -49,11 +49,13 @@ import java.util.function.Supplier;
  * @param jraftElectionTimeout election timeout of the JRaft groups
  * @param raftAccess who may speak to the raft port, and how
  * @param writeHold longest time a client's write waits for a fence or a leader
+ * @param longWriteHold the same for a client that is known to wait long for its answer
  * @param fenceLimit longest time a fence stays up before it falls back
  * @param fullPassInterval interval of full mirror passes
  * @param reportInterval interval of reports to each other member
  * @param healthChecks which instances this member may knock at to check them
  * @param pushNetworks where a 1.x client may ask for UDP pushes although it calls from elsewhere
+ * @param expiresInstances whether an instance without heartbeats is removed in the end
  * @param removesEmptyServices whether services that nobody uses are removed once the upgrade is
  *     final
  * @param givesUpConfigGroup whether this member may take the place of a real server without which
@@ -80,11 +82,13 @@ public record ServerSettings(
         Duration jraftElectionTimeout,
         RaftAccess raftAccess,
         Duration writeHold,
+        Duration longWriteHold,
         Duration fenceLimit,
         Duration fullPassInterval,
         Duration reportInterval,
         CheckReach healthChecks,
         List<Ipv4Network> pushNetworks,
+        boolean expiresInstances,
         boolean removesEmptyServices,
         boolean givesUpConfigGroup,
         Optional<Identity> identity,

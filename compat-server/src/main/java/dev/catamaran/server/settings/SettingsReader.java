@@ -39,6 +39,9 @@ import java.util.Set;
 /** Turns raw settings into {@link ServerSettings}, or into the list of everything wrong. */
 public final class SettingsReader {
 
+    /** Well within the 50 s for which the Java client waits for a naming call over HTTP. */
+    private static final Duration LONG_WRITE_HOLD = Duration.ofSeconds(15);
+
     /** How reading ended. */
     public sealed interface Reading {
 
@@ -106,6 +109,7 @@ public final class SettingsReader {
                             + " choose another value on all servers");
         }
         RelaySettings relay = relay(nacos.contextPath(), members);
+        Duration writeHold = duration(SettingKey.WRITE_HOLD);
         ServerSettings settings =
                 new ServerSettings(
                         home,
@@ -120,12 +124,16 @@ public final class SettingsReader {
                         legacyRules(),
                         duration(SettingKey.JRAFT_ELECTION_TIMEOUT),
                         raftAccess,
-                        duration(SettingKey.WRITE_HOLD),
+                        writeHold,
+                        gathered.raw(SettingKey.WRITE_HOLD).isPresent()
+                                ? writeHold
+                                : LONG_WRITE_HOLD,
                         duration(SettingKey.FENCE_LIMIT),
                         duration(SettingKey.FULL_PASS_INTERVAL),
                         duration(SettingKey.REPORT_INTERVAL),
                         healthChecks(address),
                         pushNetworks(),
+                        nacos.expiresInstances(),
                         choice(SettingKey.EMPTY_SERVICES, "keep", "remove").equals("remove"),
                         choice(SettingKey.CONFIG_GROUP, "keep", "give-up").equals("give-up"),
                         identity,
