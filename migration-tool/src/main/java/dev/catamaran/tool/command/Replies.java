@@ -66,7 +66,12 @@ final class Replies {
 
     /** Nothing was changed, for all these reasons. */
     int refused(List<Finding> findings) {
-        answer("refused", List.of("Refused; nothing was changed."), findings, Map.of());
+        return refused(findings, Map.of());
+    }
+
+    /** Nothing was changed; scripts get more. */
+    int refused(List<Finding> findings, Map<String, Object> more) {
+        answer("refused", List.of("Refused; nothing was changed."), findings, more);
         return ExitCodes.REFUSED;
     }
 

@@ -107,9 +107,18 @@ record SchemaApplyJob(
                                         changes.indexOf(change) + 1,
                                         changes.size(),
                                         change.name(),
-                                        change.lock() == Change.Lock.BLOCKS_WRITES
-                                                ? ". " + SchemaPlanCommand.locking(change)
-                                                : ""));
+                                        lockNote(change)));
+            }
+
+            /** A table's statement runs at its first change. */
+            private String lockNote(Change change) {
+                return plan.statements().stream()
+                        .filter(statement -> statement.table().equals(change.table()))
+                        .filter(statement -> statement.lock() != Change.Lock.NONE)
+                        .filter(statement -> statement.name().startsWith(change.name()))
+                        .map(statement -> ". " + SchemaPlanCommand.locking(statement))
+                        .findFirst()
+                        .orElse("");
             }
 
             @Override

@@ -1,13 +1,19 @@
 package dev.catamaran.tool.command;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.jdbc.SessionTimeZone;
+import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.schema.Gap;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaPlan;
+import dev.catamaran.tool.schema.SchemaPreflight;
 import dev.catamaran.tool.schema.SchemaReport;
 import dev.catamaran.tool.schema.VersionSupport;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +44,9 @@ final class SchemaCheckCommand implements Callable<Integer> {
 
     private static final String ROW = "%-14s %-7s %s";
 
+    /** A finding that stops {@code schema apply}, with the fields that the upgrade driver reads. */
+    record Blocker(@JsonUnwrapped Finding finding, String check, String evidence, String remedy) {}
+
     @Spec private CommandSpec spec;
     @Mixin private DatabaseOptions options;
 
@@ -61,7 +70,8 @@ final class SchemaCheckCommand implements Callable<Integer> {
             database = target.database();
             report = SchemaReport.of(database);
         } catch (SchemaException e) {
-            return replies.refused(e.findings());
+            return replies.refused(
+                    e.findings(), Map.of("findings", jsonFindings(e.findings(), List.of())));
         }
         List<String> lines = new ArrayList<>();
         lines.add(database.place() + " (" + report.product() + ")");
@@ -70,12 +80,26 @@ final class SchemaCheckCommand implements Callable<Integer> {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("database", database.place());
         fields.put("versions", report.versions());
+        database.alignedZone().ifPresent(zone -> lines.add(alignment(zone)));
         if (to == null) {
             return replies.done(lines, report.warnings(), fields);
         }
         SchemaPlan plan = SchemaPlan.of(report.schema(), to);
         fields.put("fits", plan.fits());
         fields.put("problems", plan.defects().stream().map(Gap::problem).toList());
+        List<Finding> blockers =
+                database.isPostgres() && plan.fits()
+                        ? List.of()
+                        : SchemaPreflight.blockers(database, plan);
+        fields.put("findings", jsonFindings(blockers, report.warnings()));
+        // the text names the defects that need a repair further down
+        blockers.stream()
+                .filter(blocker -> !database.isPostgres() && !blocker.code().equals("needs-repair"))
+                .forEach(
+                        blocker ->
+                                lines.add(
+                                        "schema apply would refuse: %s. %s"
+                                                .formatted(blocker.what(), blocker.todo())));
         if (plan.fits()) {
             lines.add("The schema fits Nacos " + to + ".");
             return replies.done(lines, report.warnings(), fields);
@@ -89,6 +113,23 @@ final class SchemaCheckCommand implements Callable<Integer> {
             lines.add("Next: catamaran schema plan " + target.option() + " --to " + to);
         }
         return replies.bad(lines, report.warnings(), fields);
+    }
+
+    private static List<Object> jsonFindings(List<Finding> blockers, List<Finding> warnings) {
+        List<Object> findings = new ArrayList<>(warnings);
+        blockers.forEach(
+                it ->
+                        findings.add(
+                                new Blocker(
+                                        it, it.code(), it.where() + ": " + it.what(), it.todo())));
+        return findings;
+    }
+
+    private static String alignment(ZoneId zone) {
+        return ("Nacos 1.x stamps configs in the URL's time zone %s. The companion and for-nacos2"
+                    + " set the sessions of Nacos 2.x to time_zone='%s', so that both agree; do the"
+                    + " same for a server that you set up by hand.")
+                .formatted(zone, SessionTimeZone.sql(zone.getRules().getOffset(Instant.now())));
     }
 
     private static void describe(VersionSupport support, List<String> lines) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
         description = {
-            "Checks and extends the schema of the Nacos config database, and fills it from"
+            "Checks, extends and dumps the Nacos config database, and fills it from"
                     + " embedded Derby.",
             "",
             "Changes only add or widen, so old and new servers can write at once."
@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
             SchemaCheckCommand.class,
             SchemaPlanCommand.class,
             SchemaApplyCommand.class,
+            SchemaDumpCommand.class,
             ImportDerbyCommand.class
         },
         footer = {

@@ -65,14 +65,16 @@ final class SchemaPlanCommand implements Callable<Integer> {
                 return replies.refused(plan.refusals(database.place()));
             }
             return replies.done(
-                    script(plan, database.place()), List.of(), Map.of("changes", plan.changes()));
+                    script(plan, database.place()),
+                    List.of(),
+                    Map.of("changes", plan.changes(), "statements", plan.statements()));
         } catch (SchemaException e) {
             return replies.refused(e.findings());
         }
     }
 
     private static List<String> script(SchemaPlan plan, String place) {
-        List<Change> changes = plan.changes();
+        List<Change> changes = plan.statements();
         if (changes.isEmpty()) {
             return List.of("-- %s needs no change for Nacos %s.".formatted(place, plan.version()));
         }
@@ -91,14 +93,15 @@ final class SchemaPlanCommand implements Callable<Integer> {
         lines.add(
                 "SET SESSION lock_wait_timeout = %d;"
                         .formatted(SchemaMigration.DEFAULT_LOCK_WAIT.toSeconds()));
-        for (Gap gap : plan.gaps()) {
-            Change change = gap.change().orElseThrow();
-            lines.addAll(
-                    List.of(
-                            "",
-                            "-- " + gap.problem() + ".",
-                            "-- " + locking(change),
-                            change.ddl()));
+        for (Change statement : changes) {
+            lines.add("");
+            for (Gap gap : plan.gaps()) {
+                if (gap.change().orElseThrow().table().equals(statement.table())) {
+                    lines.add("-- " + gap.problem() + ".");
+                }
+            }
+            lines.add("-- " + locking(statement));
+            lines.add(statement.ddl());
         }
         return lines;
     }

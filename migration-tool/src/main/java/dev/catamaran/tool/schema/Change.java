@@ -8,6 +8,17 @@ package dev.catamaran.tool.schema;
  */
 public record Change(String name, String table, String ddl, Lock lock, long rows) {
 
+    /** This ALTER and another of the same table as one statement, with the stronger lock. */
+    Change and(Change other) {
+        String clause = other.ddl.substring(("ALTER TABLE " + table + " ").length());
+        return new Change(
+                name + ", " + other.name,
+                table,
+                ddl.substring(0, ddl.length() - 1) + ",\n  " + clause,
+                lock.compareTo(other.lock) > 0 ? lock : other.lock,
+                rows);
+    }
+
     /** What the statement keeps servers from doing. */
     public enum Lock {
         /** Nothing: the table is new. */

@@ -44,7 +44,9 @@ final class DataWarnings {
                         "Servers work without it. To get it, remove the duplicates and apply.");
             }
             Optional<String> zone = database.urlTimeZone();
-            if (zone.isPresent()) {
+            if (database.alignedZone().isPresent()) {
+                found.daylightSaving(database.alignedZone().get());
+            } else if (zone.isPresent()) {
                 found.timeZone(zone.get());
             }
             return List.copyOf(found.warnings);
@@ -101,6 +103,18 @@ final class DataWarnings {
             }
         }
         return keys.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", keys));
+    }
+
+    private void daylightSaving(ZoneId zone) {
+        if (zone.getRules().nextTransition(Instant.now()) != null) {
+            warn(
+                    "daylight-saving",
+                    "the URL's time zone %s changes its offset, and the sessions of Nacos 2.x keep today's"
+                            .formatted(zone),
+                    "Do not upgrade across a clock change. After the next one, the times of configs"
+                        + " are off by that change, but stay in order. To correct them, load"
+                        + " MySQL's time zone tables and name the zone in the URL's time_zone.");
+        }
     }
 
     /** Up to 2.3 servers stamp rows in the URL's zone; later ones use the database's clock. */

@@ -2,12 +2,19 @@ package dev.catamaran.tool.schema;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.jdbc.MysqlUrl;
+import dev.catamaran.tool.jdbc.SessionTimeZone;
+import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -86,7 +93,10 @@ public final class NacosDatabase {
         return database;
     }
 
-    /** The database that the servers of this home write to. */
+    /**
+     * The database that the servers of this home write to. Of several URLs that is the first
+     * writable one, as in Nacos, so this connects if the home has more than one.
+     */
     public static NacosDatabase ofHome(Path home, Map<String, String> environment)
             throws IOException {
         DatabaseSettings settings = DatabaseSettings.read(home, environment);
@@ -98,17 +108,53 @@ public final class NacosDatabase {
                         home.toString(),
                         DatabaseSettings.embeddedRemedy(home));
             }
-            return new NacosDatabase(
-                    settings.url(0).orElse(""),
-                    settings.user(0).orElse(""),
-                    settings.password(0),
-                    "db.url.0, db.user.0 and db.password.0 of " + home);
+            String number = settings.properties().get("db.num").orElse("1");
+            int count = number.matches("[1-9]\\d?") ? Integer.parseInt(number) : 1;
+            List<NacosDatabase> candidates = new ArrayList<>();
+            for (int i = 0; i < count && settings.url(i).isPresent(); i++) {
+                candidates.add(
+                        new NacosDatabase(
+                                settings.url(i).orElseThrow(),
+                                settings.user(i).orElse(""),
+                                settings.password(i),
+                                "db.url.%1$d, db.user.%1$d and db.password.%1$d of %2$s"
+                                        .formatted(i, home)));
+            }
+            return candidates.size() == 1 ? candidates.get(0) : primary(candidates);
         } catch (NacosProperties.UnresolvedException e) {
             throw new SchemaException(
                     "unresolved-setting",
                     String.valueOf(e.getMessage()),
                     home.toString(),
                     "Run the command with the server's environment variables.");
+        }
+    }
+
+    /** The first writable database; failing that the first replica, which can still be read. */
+    private static NacosDatabase primary(List<NacosDatabase> candidates) throws SchemaException {
+        List<NacosDatabase> replicas = new ArrayList<>();
+        List<Finding> failures = new ArrayList<>();
+        for (NacosDatabase candidate : candidates) {
+            try {
+                if (candidate.isWritable()) {
+                    return candidate;
+                }
+                replicas.add(candidate);
+            } catch (SchemaException e) {
+                failures.addAll(e.findings());
+            }
+        }
+        return replicas.stream().findFirst().orElseThrow(() -> new SchemaException(failures));
+    }
+
+    private boolean isWritable() throws SchemaException {
+        String query = isPostgres() ? "SELECT pg_is_in_recovery()" : "SELECT @@read_only <> 0";
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next() && !row.getBoolean(1);
+        } catch (SQLException e) {
+            throw failure(e);
         }
     }
 
@@ -148,6 +194,11 @@ public final class NacosDatabase {
                                 .replaceAll("(?i)%2F", "/")
                                 .replaceAll("(?i)%3A", ":"))
                 : Optional.empty();
+    }
+
+    /** The zone to which the sessions of a Nacos 2.x that Catamaran sets up are aligned. */
+    public Optional<ZoneId> alignedZone() {
+        return SessionTimeZone.zoneOf(url);
     }
 
     /** A session in the database's own time zone, in which a statement may take any time. */

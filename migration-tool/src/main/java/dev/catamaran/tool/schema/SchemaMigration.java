@@ -18,7 +18,8 @@ import org.flywaydb.core.api.migration.JavaMigration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the changes of a plan as Flyway migrations, one statement each.
+ * Runs the changes of a plan as Flyway migrations. The first change of a table makes all of that
+ * table's changes in one statement, and the others find nothing left to do.
  *
  * <p>The columns decide what is to do, never the history: tables get restored from dumps and
  * altered by hand. So migrations are numbered on from the last one in the history, which is a log
@@ -89,6 +90,12 @@ public final class SchemaMigration implements AutoCloseable {
                             database.place(),
                             "Wait until it has ended (see SHOW PROCESSLIST) and run the command"
                                     + " again.");
+                }
+            } catch (SQLException e) {
+                // the preflight refuses any change on such a server; a run with nothing to do
+                // passes
+                if (!SqlErrors.isNamedLockRefused(e)) {
+                    throw e;
                 }
             }
         }
@@ -230,8 +237,8 @@ public final class SchemaMigration implements AutoCloseable {
         public void migrate(Context context) throws SQLException, SchemaException {
             listener.starting(change);
             Optional<Change> needed =
-                    replan(plan).changes().stream()
-                            .filter(one -> one.name().equals(change.name()))
+                    replan(plan).statements().stream()
+                            .filter(one -> one.table().equals(change.table()))
                             .findFirst();
             if (needed.isPresent()) {
                 try (Statement statement = connection.createStatement()) {

@@ -4,7 +4,9 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.schema.Gap.Effect;
 import dev.catamaran.tool.schema.Schema.Table;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,9 +66,16 @@ public record SchemaPlan(MemberVersion version, boolean create, List<Gap> gaps) 
         return Optional.of(new Gap(Effect.NO_START, problem, Optional.empty(), remedy));
     }
 
-    /** The statements to run, in order. */
+    /** The changes, one for each gap, in order. */
     public List<Change> changes() {
         return gaps.stream().flatMap(gap -> gap.change().stream()).toList();
+    }
+
+    /** The changes as one statement for each table, since each ALTER may rebuild its table. */
+    public List<Change> statements() {
+        Map<String, Change> byTable = new LinkedHashMap<>();
+        changes().forEach(change -> byTable.merge(change.table(), change, Change::and));
+        return List.copyOf(byTable.values());
     }
 
     /** Whether one of the changes makes this column longer. */

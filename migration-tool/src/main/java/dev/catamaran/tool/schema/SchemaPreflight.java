@@ -1,8 +1,10 @@
 package dev.catamaran.tool.schema;
 
+import dev.catamaran.tool.rebuild.Finding;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -27,10 +29,43 @@ public final class SchemaPreflight {
     }
 
     /**
+     * Every lasting reason for which {@code schema apply} would refuse or fail on this plan. It
+     * changes nothing, and takes no lock that a server's query would wait for.
+     */
+    public static List<Finding> blockers(NacosDatabase database, SchemaPlan plan) {
+        List<Finding> found = new ArrayList<>(plan.refusals(database.place()));
+        try {
+            database.requireMySql();
+            if (!plan.changes().isEmpty()) {
+                try (Connection connection = database.connect();
+                        Statement statement = connection.createStatement()) {
+                    statement.execute(
+                            "SET SESSION lock_wait_timeout = "
+                                    + SchemaMigration.DEFAULT_LOCK_WAIT.toSeconds());
+                    new SchemaPreflight(database, connection).requireRightsFor(plan.changes());
+                }
+            }
+        } catch (SchemaException e) {
+            found.addAll(e.findings());
+        } catch (SQLException e) {
+            found.addAll(database.failure(e).findings());
+        }
+        return found;
+    }
+
+    /**
      * Checks the rights for these changes and for the history table, and that no other session
      * holds their tables.
      */
     void forChanges(List<Change> changes) throws SQLException, SchemaException {
+        for (String table : requireRightsFor(changes)) {
+            awaitLock(table);
+        }
+    }
+
+    /** Returns the tables that the changes alter. */
+    private Set<String> requireRightsFor(List<Change> changes)
+            throws SQLException, SchemaException {
         String history = SchemaMigration.HISTORY_TABLE;
         create(history);
         probe("INDEX", "CREATE INDEX probe ON %s (%s)".formatted(history, NO_COLUMN));
@@ -48,9 +83,7 @@ public final class SchemaPreflight {
             probe("ALTER", "ALTER TABLE %s ALTER %s SET DEFAULT 0".formatted(table, NO_COLUMN));
         }
         requireRights();
-        for (String table : altered) {
-            awaitLock(table);
-        }
+        return altered;
     }
 
     /** Checks the rights to read and fill these tables, which need not exist yet. */
@@ -82,16 +115,37 @@ public final class SchemaPreflight {
         }
     }
 
-    private void requireRights() throws SchemaException {
+    private void requireRights() throws SQLException, SchemaException {
+        List<Finding> found = new ArrayList<>();
         if (!missing.isEmpty()) {
             String rights = String.join(", ", missing);
-            throw new SchemaException(
-                    "missing-rights",
-                    "user %s lacks the rights %s".formatted(database.user(), rights),
-                    database.place(),
-                    ("Grant them on the database, or use --url with another user in %s. A DBA can"
-                                    + " also run the DDL that catamaran schema plan prints.")
-                            .formatted(NacosDatabase.USER_VARIABLE));
+            found.add(
+                    Finding.refuses(
+                            "missing-rights",
+                            "user %s lacks the rights %s".formatted(database.user(), rights),
+                            database.place(),
+                            ("Grant them on the database, or use --url with another user in %s. A"
+                                 + " DBA can also run the DDL that catamaran schema plan prints.")
+                                    .formatted(NacosDatabase.USER_VARIABLE)));
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "SELECT GET_LOCK('catamaran:probe', 0), RELEASE_LOCK('catamaran:probe')");
+        } catch (SQLException e) {
+            if (!SqlErrors.isNamedLockRefused(e)) {
+                throw e;
+            }
+            found.add(
+                    Finding.refuses(
+                            "no-named-locks",
+                            "the server refuses the lock that keeps two runs apart: "
+                                    + SqlErrors.message(e),
+                            database.place(),
+                            "Run the DDL that catamaran schema plan prints; apply then has nothing"
+                                    + " to do."));
+        }
+        if (!found.isEmpty()) {
+            throw new SchemaException(found);
         }
     }
 

@@ -21,15 +21,7 @@ public record SchemaReport(
      */
     public static SchemaReport of(NacosDatabase database) throws SchemaException {
         try (Connection connection = database.connect()) {
-            Schema schema = SchemaReader.read(connection);
-            Optional<Gap> foreign = SchemaPlan.notNacos(schema, false);
-            if (foreign.isPresent()) {
-                throw new SchemaException(
-                        "not-nacos",
-                        foreign.get().problem(),
-                        database.place(),
-                        foreign.get().remedy());
-            }
+            Schema schema = requireNacos(database, SchemaReader.read(connection));
             return new SchemaReport(
                     connection.getMetaData().getDatabaseProductName()
                             + " "
@@ -40,5 +32,14 @@ public record SchemaReport(
         } catch (SQLException e) {
             throw database.failure(e);
         }
+    }
+
+    static Schema requireNacos(NacosDatabase database, Schema schema) throws SchemaException {
+        Optional<Gap> foreign = SchemaPlan.notNacos(schema, false);
+        if (foreign.isPresent()) {
+            throw new SchemaException(
+                    "not-nacos", foreign.get().problem(), database.place(), foreign.get().remedy());
+        }
+        return schema;
     }
 }

@@ -37,6 +37,11 @@ final class SqlErrors {
         return e.getErrorCode() == LOCK_WAIT_TIMEOUT;
     }
 
+    /** Galera clusters refuse GET_LOCK with a general error code, and name it in the message. */
+    static boolean isNamedLockRefused(SQLException e) {
+        return String.valueOf(e.getMessage()).contains("GET_LOCK");
+    }
+
     static boolean isConnectionLost(SQLException e) {
         return String.valueOf(e.getSQLState()).startsWith("08");
     }

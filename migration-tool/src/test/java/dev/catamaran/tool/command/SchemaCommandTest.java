@@ -43,6 +43,7 @@ class SchemaCommandTest {
                         + " CATAMARAN_DB_PASSWORD",
                 "check --url jdbc:oracle:thin:1 | 3 | is not understood",
                 "check --home HOME/none | 3 | has no settings",
+                "dump --home HOME --out HOME/conf/application.properties | 3 | a file already",
                 "plan --home HOME --to 3.2 | 2 | from 1.1 to 3.0",
                 "apply --home HOME --to 2.5 --lock-wait 0 | 2 | --lock-wait takes",
                 "apply --home HOME --to 2.5 | 3 | catamaran schema import-derby"
@@ -54,6 +55,24 @@ class SchemaCommandTest {
 
         assertThat(run.code()).as(run.err()).isEqualTo(code);
         assertThat(run.err()).contains(message).doesNotContain("hidden");
+    }
+
+    @Test
+    void checkPrintsWhatStopsApplyAsJsonWithoutADatabase() throws Exception {
+        Run run =
+                run(
+                        "schema",
+                        "check",
+                        "--home",
+                        home("db.url.0=jdbc:none\nspring.datasource.platform=mysql").toString(),
+                        "--json");
+
+        JsonNode finding = JsonMapper.shared().readTree(run.out()).path("findings").path(0);
+        assertThat(run.code()).isEqualTo(3);
+        assertThat(finding.propertyNames())
+                .containsExactlyInAnyOrder(
+                        "weight", "code", "what", "where", "todo", "check", "evidence", "remedy");
+        assertThat(finding.path("check").asString()).isEqualTo("bad-url");
     }
 
     @Tag("full")

@@ -9,8 +9,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.tool.job.DatabaseServer;
 import dev.catamaran.tool.rebuild.Finding;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -164,7 +169,8 @@ abstract class SchemaMigrationContract {
     void thePlanNamesEveryStepThatBlocksWrites(String release, String name, String byHand)
             throws Exception {
         TestDatabase database = database(release, byHand);
-        for (Change change : SchemaPlan.of(database.nacos().schema(), version("2.5.1")).changes()) {
+        for (Change change :
+                SchemaPlan.of(database.nacos().schema(), version("2.5.1")).statements()) {
             database.execute(
                     change.lock() == Change.Lock.BRIEF
                             ? change.ddl().replaceFirst(";$", ", LOCK=NONE")
@@ -177,14 +183,14 @@ abstract class SchemaMigrationContract {
     @Test
     void endsTheSameWhenItsSessionsDieBeforeAndAfterEachStep() throws Exception {
         TestDatabase undisturbed = database("1.1.4", "");
-        int steps = apply(undisturbed.nacos(), SILENT).changes().size();
+        int steps = apply(undisturbed.nacos(), SILENT).statements().size();
         TestDatabase database = database("1.1.4", "");
         Schema before = database.nacos().schema();
         Map<String, String> rows = database.checksums(before);
 
         for (int done = 0; done < steps; done++) {
             for (boolean afterDdl : List.of(false, true)) {
-                assertThat(SchemaPlan.of(database.nacos().schema(), version("2.5.1")).changes())
+                assertThat(SchemaPlan.of(database.nacos().schema(), version("2.5.1")).statements())
                         .hasSize(steps - done);
                 assertThatThrownBy(() -> apply(database.nacos(), killing(database, afterDdl)))
                         .isInstanceOf(SchemaException.class);
@@ -286,6 +292,11 @@ abstract class SchemaMigrationContract {
         NacosDatabase limited = NacosDatabase.of(database.url(), database.name(), "hidden");
 
         assertRefused(database, limited, "lacks the rights ALTER, CREATE, INDEX");
+        SchemaPlan plan = SchemaPlan.of(limited.schema(), version("2.5.1"));
+        assertThat(SchemaPreflight.blockers(limited, plan))
+                .extracting(Finding::code)
+                .containsExactly("missing-rights");
+        assertThat(SchemaPreflight.blockers(database.nacos(), plan)).isEmpty();
         server.execute(grant.formatted("CREATE, INDEX"));
         server.execute("GRANT ALTER ON " + database.name() + ".config_info TO " + user);
         assertRefused(database, limited, "lacks the rights ALTER.");
@@ -324,21 +335,128 @@ abstract class SchemaMigrationContract {
         apply(database.nacos(), SILENT);
         server.execute("SET GLOBAL time_zone = '+08:00'");
         try {
-            assertThat(warnings(database, "Asia%2FShanghai")).isEmpty();
-            assertThat(warnings(database, "GMT%2B8")).isEmpty();
+            assertThat(warnings(database, "connectionTimeZone=Asia%2FShanghai")).isEmpty();
+            assertThat(warnings(database, "serverTimezone=GMT%2B8")).isEmpty();
+            assertThat(warnings(database, "serverTimezone=UTC")).isEmpty();
+            assertThat(warnings(database, "serverTimezone=Europe/Berlin"))
+                    .containsExactly("daylight-saving");
             database.execute(
                     OLD_AND_NEW_WRITES
                             + "UPDATE config_info SET tenant_id = 'public' WHERE id = 1");
 
-            assertThat(warnings(database, "UTC"))
+            assertThat(warnings(database, "connectionTimeZone=UTC"))
                     .containsExactly("tenant-public", "beta-only-in-gray", "time-zones-differ");
         } finally {
             server.execute("SET GLOBAL time_zone = 'SYSTEM'");
         }
     }
 
-    private static List<String> warnings(TestDatabase database, String zone) throws Exception {
-        return SchemaReport.of(new TestDatabase(database.url() + "?serverTimezone=" + zone).nacos())
+    @Test
+    void aRestoredDumpHasEqualRows(@TempDir Path folder) throws Exception {
+        TestDatabase database =
+                database(
+                        "1.4.6",
+                        """
+                        ALTER TABLE config_info ADD seen timestamp(3) NULL, ADD raw blob,
+                          ADD size int AS (LENGTH(content)) VIRTUAL;
+                        INSERT INTO config_info (data_id, group_id, content, gmt_modified, seen, raw)
+                        VALUES ('订单.yaml', 'G', CONCAT('名称: "a''b" \\\\ ;\\r\\n-- ', CHAR(0, 26)),
+                          '2024-03-31 02:30:00', '2024-01-02 03:04:05.678', 0x00FF27),
+                          ('large', 'G', REPEAT('配', 1000000), NOW(), NULL, '')
+                        """);
+        Path file = folder.resolve("nacos.sql");
+
+        SqlDump dump = SqlDump.write(database.nacos(), file);
+
+        TestDatabase restored = TestDatabase.create(server, Files.readString(file));
+        assertThat(restored.structure()).isEqualTo(database.structure());
+        for (String table : database.structure().keySet()) {
+            assertThat(dump.rows().get(table).toString())
+                    .isEqualTo(database.query("SELECT COUNT(*) FROM " + table).get(0));
+        }
+        Schema schema = database.nacos().schema();
+        assertThat(restored.checksums(schema)).isEqualTo(database.checksums(schema));
+        String exact =
+                "SELECT CONCAT_WS('|', MD5(content), HEX(raw), seen) FROM config_info ORDER BY id";
+        assertThat(restored.query(exact)).isEqualTo(database.query(exact));
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(folder.toFile().list()).containsExactly("nacos.sql");
+    }
+
+    @Test
+    void takesTheUrlOfAHomeThatAnswers(@TempDir Path home) throws Exception {
+        TestDatabase database = TestDatabase.create(server, "");
+        Path file = Files.createDirectory(home.resolve("conf")).resolve("application.properties");
+        String settings =
+                "spring.datasource.platform=mysql\ndb.num=2\ndb.url.0=%sgone\ndb.url.1=%s\ndb.user=%s\ndb.password="
+                        .formatted(database.url(), database.url(), DatabaseServer.USER);
+        Files.writeString(file, settings + DatabaseServer.PASSWORD);
+
+        assertThat(NacosDatabase.ofHome(home, Map.of()).place())
+                .isEqualTo(database.nacos().place());
+
+        Files.writeString(file, settings + "wrong");
+        assertThatThrownBy(() -> NacosDatabase.ofHome(home, Map.of()))
+                .hasMessageContainingAll("db.url.0", "db.url.1");
+    }
+
+    @Test
+    void altersEachTableOnce() throws Exception {
+        TestDatabase database = database("1.4.6", "");
+        try (SchemaMigration migration = SchemaMigration.open(database.nacos(), LOCK_WAIT);
+                Statement statement = migration.connection().createStatement()) {
+            SchemaPlan plan = migration.prepare(version("2.5.1"), false);
+            statement.execute("FLUSH STATUS");
+
+            migration.run(plan, SILENT);
+
+            try (ResultSet count =
+                    statement.executeQuery("SHOW SESSION STATUS LIKE 'Com_alter_table'")) {
+                count.next();
+                assertThat(count.getLong(2))
+                        .isEqualTo(
+                                plan.changes().stream()
+                                        .filter(change -> change.lock() != Change.Lock.NONE)
+                                        .map(Change::table)
+                                        .distinct()
+                                        .count());
+            }
+        }
+    }
+
+    /** Stands in for Percona XtraDB Cluster in strict mode. */
+    @Test
+    void pointsToThePlanWhereNamedLocksAreRefused() throws Exception {
+        NacosDatabase database = TestDatabase.create(server, "").nacos();
+        InvocationHandler strict =
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("createStatement")) {
+                        return proxy;
+                    }
+                    if (method.getName().equals("execute")) {
+                        throw new SQLException("Percona-XtraDB-Cluster prohibits use of GET_LOCK");
+                    }
+                    return null;
+                };
+        Connection connection =
+                (Connection)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Connection.class, Statement.class},
+                                strict);
+
+        assertThatThrownBy(() -> new SchemaPreflight(database, connection).forChanges(List.of()))
+                .hasMessageContaining("catamaran schema plan");
+    }
+
+    private static List<String> warnings(TestDatabase database, String option) throws Exception {
+        return SchemaReport.of(
+                        new TestDatabase(
+                                        database.url().replace("jdbc:mariadb:", "jdbc:mysql:")
+                                                + "?"
+                                                + option)
+                                .nacos())
                 .warnings()
                 .stream()
                 .map(Finding::code)
