@@ -1,6 +1,9 @@
 #!/bin/sh
 # Starts a member from the variables of a Nacos container. With arguments, runs that verb instead.
 set -eu
+# dash does not pass on variables with a dot in their name, which Nacos's settings may have
+dotted=$(tr '\n\0' ' \n' 2>/dev/null <"/proc/$$/environ" | grep -a '^[^=]*\.[^=]*=') || true
+[ -z "$dotted" ] || export CATAMARAN_DOTTED_VARIABLES="$dotted"
 [ $# -eq 0 ] || exec catamaran "$@"
 set -f
 home=/home/nacos

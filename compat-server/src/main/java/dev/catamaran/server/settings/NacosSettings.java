@@ -1,21 +1,30 @@
 package dev.catamaran.server.settings;
 
+import dev.catamaran.registry.settings.LoginHints;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.server.auth.AuthSettings;
 import dev.catamaran.server.auth.TokenVerifier;
 import dev.catamaran.server.member.MemberListText;
 import dev.catamaran.server.relay.RelaySettings;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The settings of a Nacos home as a member takes them: obeyed, refused, or named as ignored. */
 final class NacosSettings {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NacosSettings.class);
 
     private static final String AUTH = "nacos.core.auth.";
     private static final String AUTH_ENABLED = AUTH + "enabled";
@@ -27,12 +36,6 @@ final class NacosSettings {
                     "server.servlet.contextPath",
                     "server.servlet.context-path",
                     "server.contextPath");
-    private static final List<String> TLS_SWITCHES =
-            List.of(
-                    "server.ssl.enabled",
-                    "nacos.remote.server.rpc.tls.enable",
-                    "nacos.remote.peer.rpc.tls.enable",
-                    "tls.enable");
 
     /** A member obeys the keys with these beginnings, or the upstream does. */
     private static final List<String> OBEYED =
@@ -169,7 +172,7 @@ final class NacosSettings {
 
     /** Empty for the root. */
     String contextPath() {
-        boolean named = CONTEXT_PATHS.stream().anyMatch(properties.fileKeys()::contains);
+        boolean named = CONTEXT_PATHS.stream().anyMatch(properties.keys()::contains);
         String path =
                 get(CONTEXT_PATHS.toArray(String[]::new))
                         .orElse(named ? "" : RelaySettings.DEFAULT_CONTEXT_PATH)
@@ -185,20 +188,46 @@ final class NacosSettings {
     }
 
     /**
+     * Says whether logins are on, and refuses a switch that is unreadable or that Nacos's start
+     * script overrides.
+     *
+     * @param home where that script is; empty if the settings are those of the running process
+     */
+    void checkLogins(Optional<Path> home) {
+        try {
+            LOG.info("logins: {}", LoginHints.word(properties.logins()));
+            if (home.isEmpty()) {
+                return;
+            }
+            Map<String, byte[]> heads = new HashMap<>();
+            for (String name : LoginHints.FILES) {
+                Path file = home.get().resolve(name);
+                if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                    try (InputStream in = Files.newInputStream(file)) {
+                        heads.put(name, in.readNBytes(LoginHints.HEAD_BYTES));
+                    }
+                }
+            }
+            LoginHints.conflict(properties, heads, environment)
+                    .ifPresent(
+                            conflict -> {
+                                if (conflict.refuses()) {
+                                    problems.add(conflict.message());
+                                } else {
+                                    LOG.warn("{}", conflict.message());
+                                }
+                            });
+        } catch (NacosProperties.UnresolvedException | IOException unreadable) {
+            problems.add(unreadable.getMessage());
+        }
+    }
+
+    /**
      * The login that the home asks for.
      *
      * @param hasUpstream whether any Nacos server can be asked for the roles
      */
     AuthSettings auth(boolean hasIdentity, boolean hasUpstream, Optional<String> adminToken) {
-        Optional<String> enabled = get(AUTH_ENABLED);
-        if (enabled.filter(value -> !value.matches("(?i)true|on|yes|1|false|off|no|0"))
-                .isPresent()) {
-            problems.add(
-                    AUTH_ENABLED
-                            + " = '"
-                            + enabled.get()
-                            + "' is neither true nor false; correct it");
-        }
         if (!isOn(AUTH_ENABLED)) {
             return new AuthSettings(false, List.of(), false, adminToken);
         }
@@ -249,22 +278,17 @@ final class NacosSettings {
 
     /** Serving plain text where TLS was asked for would send passwords in the open. */
     void refuseTls() {
-        boolean hasKeys =
-                get("server.ssl.key-store", "server.ssl.certificate").isPresent()
-                        && get(TLS_SWITCHES.get(0)).isEmpty();
-        Stream.concat(
-                        TLS_SWITCHES.stream().filter(this::isOn),
-                        hasKeys ? Stream.of(TLS_SWITCHES.get(0)) : Stream.empty())
-                .forEach(
-                        key ->
-                                problems.add(
-                                        "the Nacos home asks for TLS ("
-                                                + key
-                                                + "), which a member does not speak on its HTTP and"
-                                                + " gRPC ports; end TLS in a proxy and set "
-                                                + key
-                                                + "=false on all servers, or move to a new cluster"
-                                                + " with 'catamaran migrate'"));
+        try {
+            for (String key : properties.tlsSwitches()) {
+                problems.add(
+                        ("the Nacos home asks for TLS (%s), which a member does not speak on its"
+                             + " HTTP and gRPC ports; end TLS in a proxy and set %s=false on all"
+                             + " servers, or move to a new cluster with 'catamaran migrate'")
+                                .formatted(key, key));
+            }
+        } catch (NacosProperties.UnresolvedException unresolved) {
+            problems.add(unresolved.getMessage());
+        }
     }
 
     /** The keys of the home's files that have no effect on a member. */

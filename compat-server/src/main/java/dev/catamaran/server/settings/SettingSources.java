@@ -1,6 +1,7 @@
 package dev.catamaran.server.settings;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ public final class SettingSources {
     private static final Pattern OTHER_VARIABLES =
             Pattern.compile(
                     "CATAMARAN_((JAVA|TEST|FROM|TO|JOURNAL|DB|OLD|NEW|SERVICE|PORT)(_.*)?"
+                            + "|SETTINGS|DOTTED_VARIABLES"
                             + "|(.+_)?(USER|PASSWORD|TOKEN)"
                             + "|.+_(SERVICE_(HOST|PORT.*)|PORT(_\\d+_.*)?))");
 
@@ -82,13 +84,33 @@ public final class SettingSources {
         Map<String, String> files = new HashMap<>();
         NacosProperties.FILES.forEach(
                 file -> files.putAll(sources.addFile(directory.resolve(file))));
+        Optional<ProcessSettings> saved = sources.saved(environment);
         NacosSettings nacos =
                 new NacosSettings(
-                        new NacosProperties(files, properties, environment),
-                        environment,
+                        saved.map(ProcessSettings::properties)
+                                .orElseGet(
+                                        () -> new NacosProperties(files, properties, environment)),
+                        saved.map(ProcessSettings::environment).orElse(environment),
                         sources.problems);
+        nacos.checkLogins(saved.isPresent() ? Optional.empty() : Optional.of(directory));
         sources.addNacos(nacos, Files.isRegularFile(directory.resolve("conf/cluster.conf")));
         return new Gathered(Map.copyOf(sources.values), sources.problems, nacos);
+    }
+
+    /** The reading of the Nacos server that ran in this home, if the environment names one. */
+    private Optional<ProcessSettings> saved(Map<String, String> environment) {
+        String file = environment.getOrDefault(ProcessSettings.VARIABLE, "");
+        try {
+            return file.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ProcessSettings.fromJson(Files.readAllBytes(Path.of(file))));
+        } catch (IOException | IllegalArgumentException unreadable) {
+            problems.add(
+                    ("%s names %s, which is missing, damaged or another user's; name the file that"
+                                    + " 'catamaran upgrade settings --save' wrote")
+                            .formatted(ProcessSettings.VARIABLE, file));
+            return Optional.empty();
+        }
     }
 
     private static Map<String, String> ours(Map<String, String> properties) {

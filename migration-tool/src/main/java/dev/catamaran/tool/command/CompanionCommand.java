@@ -169,9 +169,12 @@ final class CompanionCommand implements Callable<Integer> {
             out.println("  catamaran.config.upstream=" + companion.upstream());
             if (!start) {
                 out.println("Start it with --start, or with:");
+                List<String> words = new ArrayList<>(List.of("env"));
+                companion.environment().forEach((name, value) -> words.add(name + "=" + value));
+                words.addAll(companion.command());
                 out.println(
                         "  "
-                                + companion.command().stream()
+                                + words.stream()
                                         .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
                                         .collect(joining(" ")));
             }
@@ -181,11 +184,12 @@ final class CompanionCommand implements Callable<Integer> {
 
     /** The server's output goes to standard error, so that standard output stays the result. */
     private int run(Companion companion) throws IOException, InterruptedException {
-        Process server =
+        ProcessBuilder builder =
                 new ProcessBuilder(companion.command())
                         .directory(new File(companion.home()))
-                        .redirectErrorStream(true)
-                        .start();
+                        .redirectErrorStream(true);
+        builder.environment().putAll(companion.environment());
+        Process server = builder.start();
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> stop(server.toHandle()), "companion-stop"));
         PrintWriter err = spec.commandLine().getErr();

@@ -15,6 +15,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             UpgradeInitCommand.class,
             UpgradeRollbackCommand.class,
+            UpgradeSettingsCommand.class,
             UpgradeHomeCommand.class,
             UpgradePortsCommand.class,
             UpgradeProveCommand.class

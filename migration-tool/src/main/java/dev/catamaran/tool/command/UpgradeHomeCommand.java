@@ -30,11 +30,12 @@ import picocli.CommandLine.Spec;
             "The commands of an upgrade file run this on a node, as the server's user. Each action"
                     + " can be repeated, and deletes nothing.",
             "",
-            "for-catamaran  moves the data of Nacos 1.3.1 or 1.3.2 aside",
-            "for-nacos2     configures Nacos 2.x and gives it the member's data",
-            "for-nacos1     moves Catamaran's state and the raft logs aside",
-            "pack           writes the 1.x records to standard output",
-            "unpack         replaces them with those from standard input"
+            "for-catamaran     moves the data of Nacos 1.3.1 or 1.3.2 aside",
+            "for-nacos2        configures Nacos 2.x and gives it the member's data",
+            "back-from-nacos2  gives the data of a stopped Nacos 2.x back",
+            "for-nacos1        moves Catamaran's state and the raft logs aside",
+            "pack              writes the 1.x records to standard output",
+            "unpack            replaces them with those from standard input"
         },
         footer = {
             "",
@@ -47,7 +48,13 @@ import picocli.CommandLine.Spec;
 final class UpgradeHomeCommand implements Callable<Integer> {
 
     private static final List<String> ACTIONS =
-            List.of("for-catamaran", "for-nacos2", "for-nacos1", "pack", "unpack");
+            List.of(
+                    "for-catamaran",
+                    "for-nacos2",
+                    "back-from-nacos2",
+                    "for-nacos1",
+                    "pack",
+                    "unpack");
 
     /** For the shell's completion. */
     static final class Actions implements Iterable<String> {
@@ -72,7 +79,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
     @Option(
             names = "--nacos",
             paramLabel = "DIR",
-            description = "With for-nacos2: the unpacked Nacos 2.3 to 2.5.")
+            description = "With for-nacos2 and back-from-nacos2: the unpacked Nacos 2.3 to 2.5.")
     private @Nullable Path nacos;
 
     @Option(
@@ -100,7 +107,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                         .pack(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
                 return ExitCodes.DONE;
             }
-            return new Replies(spec, json).done(List.of(change()), List.of());
+            return new Replies(spec, json).done(change().lines().toList(), List.of());
         } catch (HomeRefusal refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
@@ -113,6 +120,12 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             }
             return StoppedHome.at(home)
                     .forNacos2(nacos, Member.parse(address).orElseThrow(), System.getenv());
+        }
+        if (action.equals("back-from-nacos2")) {
+            if (nacos == null) {
+                throw wrong("back-from-nacos2 needs --nacos DIR");
+            }
+            return StoppedHome.at(home).backFromNacos2(nacos);
         }
         StoppedHome stopped = StoppedHome.at(home);
         return switch (action) {

@@ -12,7 +12,6 @@ import dev.catamaran.tool.schema.SchemaPlan;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * A prepared companion, or the reasons why its database does not fit. This is the verb's JSON.
@@ -28,6 +26,7 @@ import java.util.stream.Stream;
  * @param ready whether its home was written; if not, {@code problems} says why
  * @param upstream the value for {@code catamaran.config.upstream}
  * @param command the arguments that start it; empty unless it is ready
+ * @param environment the variables to start it with
  * @param ddl the statements that repair those of the problems that an addition can repair
  */
 public record Companion(
@@ -37,6 +36,7 @@ public record Companion(
         String address,
         String upstream,
         List<String> command,
+        Map<String, String> environment,
         List<String> ddl,
         List<String> problems,
         List<String> notes) {
@@ -80,9 +80,14 @@ public record Companion(
     private static Companion prepare(
             Request request, Distribution nacos, MemberHome member, Map<String, String> environment)
             throws IOException, CompanionRefusal {
-        Map<String, String> settings =
-                CompanionSettings.of(
-                        nacos.settings(), member.database(), member.folder().toString());
+        CompanionSettings derived = member.derive();
+        Map<String, String> settings = derived.forCompanion(nacos.settings());
+        List<String> notes = member.notes(derived, environment);
+        JvmSettings jvm =
+                JvmSettings.of(
+                        member.database().process(),
+                        derived.carried(),
+                        JvmSettings.installedLocales());
         Set<Member> members = new TreeSet<>(member.members());
         member.address().ifPresent(members::add);
         Member address = address(request, member, members);
@@ -106,18 +111,21 @@ public record Companion(
             settings.put("nacos.inetutils.ip-address", address.host());
             // A companion holds the long polls of the whole cluster. The default is 8,192, and
             // Spring Boot ignores Tomcat's value for no limit, -1.
-            settings.putIfAbsent("server.tomcat.max-connections", "100000");
+            settings.merge(
+                    "server.tomcat.max-connections",
+                    "100000",
+                    (own, least) -> own.matches("[1-9]\\d{5,}") ? own : least);
             // the distribution's value is the working directory
             settings.put("server.tomcat.basedir", home.folder().toString());
             home.write(settings, companions);
             String memory = environment.getOrDefault("CUSTOM_NACOS_MEMORY", "").strip();
+            List<String> options =
+                    new ArrayList<>(
+                            List.of((memory.isEmpty() ? "-Xms512m -Xmx1g" : memory).split("\\s+")));
+            options.addAll(jvm.options());
             command =
                     nacos.command(
-                            request.java(),
-                            List.of((memory.isEmpty() ? "-Xms512m -Xmx1g" : memory).split("\\s+")),
-                            home.folder(),
-                            address.host(),
-                            address.port());
+                            request.java(), options, home.folder(), address.host(), address.port());
         }
         String context = settings.getOrDefault(CompanionSettings.CONTEXT_PATH, "");
         return new Companion(
@@ -127,9 +135,10 @@ public record Companion(
                 address.toString(),
                 companions.stream().map(one -> "http://" + one + context).collect(joining(",")),
                 command,
+                jvm.variables(),
                 gaps.stream().flatMap(gap -> gap.change().stream()).map(Change::ddl).toList(),
                 gaps.stream().map(gap -> database.place() + ": " + gap.text()).toList(),
-                notes(member, nacos));
+                notes);
     }
 
     private static Member address(Request request, MemberHome member, Set<Member> members)
@@ -179,24 +188,5 @@ public record Companion(
                                 .formatted(port, address));
             }
         }
-    }
-
-    private static List<String> notes(MemberHome member, Distribution nacos) throws IOException {
-        List<String> notes = new ArrayList<>();
-        Path plugins = member.folder().resolve("plugins");
-        if (Files.isDirectory(plugins)) {
-            try (Stream<Path> files = Files.walk(plugins)) {
-                if (files.anyMatch(file -> file.toString().endsWith(".jar"))) {
-                    notes.add(
-                            ("The plugins in %s are not loaded. Put the builds for Nacos %s of"
-                                            + " those that configuration needs into %s.")
-                                    .formatted(
-                                            plugins,
-                                            nacos.version(),
-                                            nacos.folder().resolve("plugins")));
-                }
-            }
-        }
-        return notes;
     }
 }

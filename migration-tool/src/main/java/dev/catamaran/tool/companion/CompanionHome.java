@@ -10,7 +10,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -78,14 +77,7 @@ record CompanionHome(Path folder) {
     void write(Map<String, String> settings, Collection<Member> companions) throws IOException {
         Path conf = folder.resolve("conf");
         DurableFiles.folder(conf);
-        // a temporary file is created with mode 600, so the secrets are never readable by others
-        Path temporary = Files.createTempFile(conf, "application", ".catamaran-tmp");
-        try {
-            DurableFiles.write(temporary, text(settings).getBytes(ISO_8859_1));
-            Files.move(temporary, settingsFile(), StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        PrivateFile.replace(settingsFile(), text(settings).getBytes(ISO_8859_1));
         String list = companions.stream().map(companion -> companion + "\n").collect(joining());
         DurableFiles.replace(conf.resolve("cluster.conf"), list.getBytes(ISO_8859_1));
     }

@@ -1,32 +1,47 @@
 package dev.catamaran.tool.companion;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
+import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Derives a companion's {@code application.properties} from a member's settings. Pure. */
+/**
+ * Derives the {@code application.properties} of a companion or of Nacos 2.x from a member's
+ * settings. Pure.
+ */
 final class CompanionSettings {
 
     static final String CONTEXT_PATH = "server.servlet.contextPath";
 
     private static final String AUTH = "nacos.core.auth.";
-    private static final String SECRET = AUTH + "plugin.nacos.token.secret.key";
-    private static final String OLD_SECRET = AUTH + "default.token.secret.key";
-    private static final String EXPIRY = AUTH + "plugin.nacos.token.expire.seconds";
+    static final String SECRET = AUTH + "plugin.nacos.token.secret.key";
+    static final String OLD_SECRET = AUTH + "default.token.secret.key";
+    static final String EXPIRY = AUTH + "plugin.nacos.token.expire.seconds";
+    static final String OLD_EXPIRY = AUTH + "default.token.expire.seconds";
+    static final String IDENTITY_KEY = AUTH + "server.identity.key";
+    static final String IDENTITY_VALUE = AUTH + "server.identity.value";
     private static final int MIN_KEY_BYTES = 32;
 
-    /** Prefixes of the member's keys that are copied as they are. */
-    private static final List<String> COPIED =
-            List.of("db.pool.", "nacos.config.", AUTH + "ldap.", AUTH + "caching.");
+    /** Keys of naming, of the cluster, and of ports and files that the node's own server holds. */
+    private static final Pattern NOT_FOR_COMPANION =
+            Pattern.compile(
+                    "(nacos\\.(naming|istio|cmdb|core\\.member|logs)|address\\.server|management\\.server"
+                        + "|logging\\.file)\\..*|server\\.(address|tomcat\\.accesslog\\.directory)");
 
     /** Prefixes of the distribution's keys that would tie it to another database or cluster. */
     private static final List<String> DROPPED =
@@ -43,121 +58,188 @@ final class CompanionSettings {
 
     private final NacosProperties member;
     private final String where;
+    private final CarriedSettings carried;
     private final SortedMap<String, String> settings = new TreeMap<>();
+    private final List<Finding> findings = new ArrayList<>();
 
-    private CompanionSettings(NacosProperties member, String where) {
-        this.member = member;
+    /**
+     * Works the settings out, and collects every obstacle on the way.
+     *
+     * @param where the member's home, for messages
+     */
+    CompanionSettings(DatabaseSettings database, String where) {
+        this.member = database.properties();
         this.where = where;
+        this.carried =
+                new CarriedSettings(
+                        member,
+                        database.process().map(process -> process.environment()).orElse(Map.of()));
+        for (Runnable part :
+                List.<Runnable>of(
+                        this::copyContextPath, () -> copyDatabase(database), this::copyLogin)) {
+            try {
+                part.run();
+            } catch (NacosProperties.UnresolvedException unresolved) {
+                findings.add(unreadable(where, unresolved));
+            }
+        }
+    }
+
+    static Finding unreadable(String where, NacosProperties.UnresolvedException unresolved) {
+        return new Finding(
+                "unreadable-setting",
+                "in %s, %s".formatted(where, unresolved.getMessage()),
+                "Write the value that the servers use into conf/application.properties.");
+    }
+
+    CarriedSettings carried() {
+        return carried;
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    /** A value of the database or the login, as it will be written; empty text if there is none. */
+    String value(String key) {
+        return settings.getOrDefault(key, "");
     }
 
     /**
-     * The settings that do not depend on the companion's address or home.
+     * The settings of a companion that do not depend on its address or home.
      *
      * @param base the distribution's own settings
-     * @param where the member's home, for messages
      */
-    static SortedMap<String, String> of(
-            Map<String, String> base, DatabaseSettings member, String where)
-            throws CompanionRefusal {
-        CompanionSettings derived = new CompanionSettings(member.properties(), where);
-        derived.settings.putAll(base);
-        derived.settings.keySet().removeIf(key -> DROPPED.stream().anyMatch(key::startsWith));
-        derived.copyCommon();
-        derived.copyDatabase(member);
-        derived.copyLogin();
-        return derived.settings;
+    SortedMap<String, String> forCompanion(Map<String, String> base) throws CompanionRefusal {
+        SortedMap<String, String> all = forSuccessor(base);
+        all.keySet().removeIf(NOT_FOR_COMPANION.asMatchPredicate());
+        all.put("nacos.core.member.lookup.type", "file");
+        return all;
     }
 
-    private void copyCommon() {
-        member.fileKeys().stream()
-                .filter(key -> COPIED.stream().anyMatch(key::startsWith))
-                .forEach(key -> copy(key, key));
-        // a variable may set it without a line in the file, and the default purges history sooner
-        copy("nacos.config.retention.days", "nacos.config.retention.days");
+    /** The same for the Nacos 2.x that takes the member's place. */
+    SortedMap<String, String> forSuccessor(Map<String, String> base) throws CompanionRefusal {
+        if (!findings.isEmpty()) {
+            throw new CompanionRefusal(findings.stream().map(Finding::text).collect(joining("\n")));
+        }
+        SortedMap<String, String> all = new TreeMap<>(base);
+        all.keySet().removeIf(key -> DROPPED.stream().anyMatch(key::startsWith));
+        // the distribution's access log records tokens and is never pruned
+        all.put("server.tomcat.accesslog.enabled", "false");
+        // from 2.3 on, Nacos would refuse long metadata and data ids beyond ASCII, which 1.x takes
+        all.putIfAbsent("nacos.core.param.check.enabled", "false");
+        all.put("nacos.core.member.lookup.type", "file");
+        Set<String> replaced =
+                carried.properties().keySet().stream()
+                        .map(NacosProperties::relaxed)
+                        .collect(toSet());
+        all.keySet().removeIf(key -> replaced.contains(NacosProperties.relaxed(key)));
+        all.putAll(carried.properties());
+        all.putAll(settings);
+        return all;
+    }
+
+    private void copyContextPath() {
         String[] keys = {CONTEXT_PATH, "server.servlet.context-path", "server.contextPath"};
-        boolean setEmpty = member.fileKeys().stream().anyMatch(List.of(keys)::contains);
+        boolean setEmpty = member.keys().stream().anyMatch(List.of(keys)::contains);
         String path = member.get(keys).orElse(setEmpty ? "" : "/nacos").replaceAll("^/+|/+$", "");
         settings.put(CONTEXT_PATH, "/" + path);
-        settings.put("nacos.core.member.lookup.type", "file");
     }
 
-    private void copyDatabase(DatabaseSettings database) throws CompanionRefusal {
+    private void copyDatabase(DatabaseSettings database) {
         String platform = database.platform();
         if (!platform.equals("mysql") && !platform.equals("derby")) {
-            throw new CompanionRefusal(
-                    ("the database platform of %s is %s, and only the schema of mysql can be"
-                         + " checked. Set the companion up by hand, with that platform's plugin.")
-                            .formatted(where, platform));
+            found(
+                    "database-platform",
+                    "the database platform of %s is %s, and only the schema of mysql can be checked"
+                            .formatted(where, platform),
+                    "Set the companion up by hand, with that platform's plugin.");
+            return;
         }
         if (database.embedded()) {
-            throw new CompanionRefusal(
-                    "%s keeps its configuration in embedded Derby, which a companion cannot share. %s"
-                            .formatted(where, DatabaseSettings.embeddedRemedy(where)));
+            found(
+                    "embedded-storage",
+                    where
+                            + " keeps its configuration in embedded Derby, which a companion cannot"
+                            + " share",
+                    DatabaseSettings.embeddedRemedy(where));
+            return;
         }
         String count = member.get("db.num").orElse("1");
         if (!count.matches("[1-9]\\d?")) {
-            throw new CompanionRefusal(
-                    ("db.num of %s is not a number from 1 to 99. Set it to the number of"
-                                    + " db.url entries.")
-                            .formatted(where));
+            found(
+                    "database-settings",
+                    "db.num of %s is not a number from 1 to 99".formatted(where),
+                    "Set it to the number of db.url entries.");
+            return;
         }
         settings.put("spring.sql.init.platform", "mysql");
         settings.put("spring.datasource.platform", "mysql");
         settings.put("db.num", count);
         for (int i = 0; i < Integer.parseInt(count); i++) {
-            settings.put("db.url." + i, required("db.url." + i, database.url(i)));
-            settings.put("db.user." + i, required("db.user." + i, database.user(i)));
+            require("db.url." + i, database.url(i).map(SessionTimeZone::aligned));
+            require("db.user." + i, database.user(i));
             settings.put("db.password." + i, database.password(i));
         }
     }
 
-    private void copyLogin() throws CompanionRefusal {
+    private void copyLogin() {
         String type = member.get(AUTH + "system.type").orElse("nacos").toLowerCase(Locale.ROOT);
         if (!type.equals("nacos") && !type.equals("ldap")) {
-            throw new CompanionRefusal(
-                    ("%ssystem.type of %s is %s, a plugin whose credentials members cannot"
-                                    + " check. Change the cluster to nacos or ldap first.")
-                            .formatted(AUTH, where, type));
+            found(
+                    "auth-plugin",
+                    "%ssystem.type of %s is %s, a plugin whose credentials members cannot check"
+                            .formatted(AUTH, where, type),
+                    "Change the cluster to nacos or ldap first.");
         }
-        boolean enabled = member.isOn(AUTH + "enabled");
+        boolean enabled = member.logins();
         settings.put(AUTH + "system.type", type);
-        settings.put(AUTH + "enabled", Boolean.toString(enabled));
+        settings.put(NacosProperties.LOGINS, Boolean.toString(enabled));
         // members prove themselves by the identity pair, which anyone's user agent would bypass
         settings.put(AUTH + "enable.userAgentAuthWhite", "false");
-        copy(EXPIRY, EXPIRY, AUTH + "default.token.expire.seconds");
-        for (String part : List.of("key", "value")) {
-            String key = AUTH + "server.identity." + part;
-            copy(key, "catamaran.identity." + part, key);
-            if (enabled && !settings.containsKey(key)) {
-                throw new CompanionRefusal(
-                        ("logins are on in %s, but %s is not set, so members could not call the"
-                             + " companion. Set the same identity key and value on every server.")
-                                .formatted(where, key));
-            }
+        member.get(EXPIRY, OLD_EXPIRY).ifPresent(seconds -> settings.put(EXPIRY, seconds));
+        copySecret(enabled);
+        Optional<String> key = member.get("catamaran.identity.key", IDENTITY_KEY);
+        Optional<String> value = member.get("catamaran.identity.value", IDENTITY_VALUE);
+        if (key.isPresent() && value.isPresent()) {
+            settings.put(IDENTITY_KEY, key.get());
+            settings.put(IDENTITY_VALUE, value.get());
+        } else if (enabled && settings.containsKey(SECRET)) {
+            settings.put(IDENTITY_KEY, DerivedIdentity.KEY);
+            settings.put(IDENTITY_VALUE, DerivedIdentity.value(tokenKey()));
         }
+    }
+
+    private void copySecret(boolean logins) {
         List<String> secrets =
                 Stream.of(SECRET, OLD_SECRET)
-                        .flatMap(
-                                key ->
-                                        member
-                                                .get(key)
-                                                .flatMap(CompanionSettings::asBase64)
-                                                .stream())
+                        .flatMap(key -> member.get(key).stream())
+                        .flatMap(secret -> asBase64(secret).stream())
                         .distinct()
                         .toList();
-        if (enabled && secrets.isEmpty()) {
-            throw new CompanionRefusal(
-                    ("logins are on in %s, but neither %s nor %s holds a key of %d bytes or more."
-                                    + " Set the secret with which the servers sign their tokens.")
-                            .formatted(where, OLD_SECRET, SECRET, MIN_KEY_BYTES));
+        if (logins && secrets.isEmpty()) {
+            found(
+                    "token-secret",
+                    "logins are on in %s, but neither %s nor %s holds a key of %d bytes or more"
+                            .formatted(where, OLD_SECRET, SECRET, MIN_KEY_BYTES),
+                    "Set the secret with which the servers sign their tokens.");
         }
-        if (enabled && secrets.size() > 1) {
-            throw new CompanionRefusal(
-                    ("%s and %s differ in %s, and a companion takes one secret. Keep the one that"
-                         + " the servers use: the first from Nacos 2.1 on, the second before.")
-                            .formatted(SECRET, OLD_SECRET, where));
+        if (logins && secrets.size() > 1) {
+            found(
+                    "token-secret",
+                    "%s and %s differ in %s, and a companion takes one secret"
+                            .formatted(SECRET, OLD_SECRET, where),
+                    "Keep the one that the servers use: the first from Nacos 2.1 on, the second"
+                            + " before.");
         }
         secrets.stream().findFirst().ifPresent(secret -> settings.put(SECRET, secret));
+    }
+
+    /** The key that signs tokens; empty without a secret. Nacos drops a lone last character. */
+    byte[] tokenKey() {
+        String text = trimmed(value(SECRET));
+        return Base64.getDecoder()
+                .decode(text.substring(0, text.length() - (text.length() % 4 == 1 ? 1 : 0)));
     }
 
     /**
@@ -165,7 +247,7 @@ final class CompanionSettings {
      * foreign characters at the ends of Base64. Versions 2.0.4 to 2.1 take any other text as raw.
      */
     private static Optional<String> asBase64(String secret) {
-        String trimmed = secret.replaceAll("^[^A-Za-z0-9+/]+|[^A-Za-z0-9+/]+$", "");
+        String trimmed = trimmed(secret);
         if (trimmed.matches("[A-Za-z0-9+/]*")) {
             return Optional.of(secret).filter(text -> trimmed.length() * 6 / 8 >= MIN_KEY_BYTES);
         }
@@ -174,15 +256,21 @@ final class CompanionSettings {
                 .map(Base64.getEncoder()::encodeToString);
     }
 
-    private void copy(String to, String... from) {
-        member.get(from).ifPresent(value -> settings.put(to, value));
+    private static String trimmed(String secret) {
+        return secret.replaceAll("^[^A-Za-z0-9+/]+|[^A-Za-z0-9+/]+$", "");
     }
 
-    private String required(String key, Optional<String> value) throws CompanionRefusal {
-        return value.orElseThrow(
+    private void require(String key, Optional<String> value) {
+        value.ifPresentOrElse(
+                text -> settings.put(key, text),
                 () ->
-                        new CompanionRefusal(
-                                "%s is not set in %s. Set it in conf/application.properties."
-                                        .formatted(key, where)));
+                        found(
+                                "database-settings",
+                                "%s is not set in %s".formatted(key, where),
+                                "Set it in conf/application.properties."));
+    }
+
+    private void found(String check, String evidence, String remedy) {
+        findings.add(new Finding(check, evidence, remedy));
     }
 }

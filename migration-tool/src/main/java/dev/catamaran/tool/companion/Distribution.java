@@ -1,6 +1,7 @@
 package dev.catamaran.tool.companion;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
-import java.util.zip.ZipException;
 
 /**
  * An unpacked Nacos distribution. It is only read.
@@ -20,7 +17,10 @@ import java.util.zip.ZipException;
  */
 record Distribution(Path folder, MemberVersion version, Map<String, String> settings) {
 
-    private static final String JAR = "target/nacos-server.jar";
+    private static final String JAR = ServerJar.PATH;
+
+    /** The limit of URL and headers that Nacos's start scripts set. */
+    static final int HEADER_BYTES = 524_288;
 
     static Distribution read(Path folder) throws IOException, CompanionRefusal {
         Path settings = folder.resolve("conf/application.properties");
@@ -31,7 +31,8 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
                             .formatted(folder, JAR));
         }
         MemberVersion version =
-                version(folder.resolve(JAR))
+                ServerJar.read(folder.resolve(JAR))
+                        .map(ServerJar::version)
                         .orElseThrow(
                                 () ->
                                         new CompanionRefusal(
@@ -58,25 +59,10 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
         return version.compareTo(MemberVersion.parse(other).orElseThrow()) < 0;
     }
 
-    private static Optional<MemberVersion> version(Path file) throws IOException {
-        try (JarFile jar = new JarFile(file.toFile())) {
-            return Optional.ofNullable(jar.getManifest())
-                    .map(manifest -> manifest.getMainAttributes())
-                    .filter(
-                            main ->
-                                    String.valueOf(main.getValue("Start-Class"))
-                                            .startsWith("com.alibaba.nacos."))
-                    .map(main -> main.getValue(Attributes.Name.IMPLEMENTATION_VERSION))
-                    .flatMap(MemberVersion::parse);
-        } catch (ZipException notAJar) {
-            return Optional.empty();
-        }
-    }
-
     /** The arguments that start this distribution in config mode on another home. No secrets. */
-    List<String> command(String java, List<String> memory, Path home, String ip, int port) {
+    List<String> command(String java, List<String> options, Path home, String ip, int port) {
         List<String> command = new ArrayList<>(List.of(java));
-        command.addAll(memory);
+        command.addAll(options);
         command.addAll(
                 List.of(
                         "-Dnacos.standalone=false",
@@ -89,7 +75,7 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
                         "-jar",
                         folder.resolve(JAR).toString(),
                         "--spring.config.additional-location=file:" + home.resolve("conf") + "/",
-                        "--server.max-http-header-size=524288"));
+                        "--server.max-http-header-size=" + HEADER_BYTES));
         Path logging = folder.resolve("conf/nacos-logback.xml");
         if (Files.isRegularFile(logging)) {
             command.add("--logging.config=" + logging);

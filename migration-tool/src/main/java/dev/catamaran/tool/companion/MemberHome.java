@@ -1,15 +1,19 @@
 package dev.catamaran.tool.companion;
 
+import dev.catamaran.registry.settings.LoginHints;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.rebuild.ClusterConf;
 import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +39,52 @@ record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
             settings.get(key).map(ClusterConf::members).ifPresent(members::addAll);
         }
         return new MemberHome(folder.toRealPath(), database, members);
+    }
+
+    /** The settings of the servers that follow this one. */
+    CompanionSettings derive() {
+        return new CompanionSettings(database, folder.toString());
+    }
+
+    /** Whether logins are on, and each setting that is left behind with an effect. */
+    List<String> notes(CompanionSettings derived, Map<String, String> environment)
+            throws IOException, CompanionRefusal {
+        List<String> notes = new ArrayList<>();
+        notes.add("logins: " + LoginHints.word(database.properties().logins()));
+        notes.addAll(loginNotes(environment));
+        List<Setting> settings = new ArrayList<>(derived.carried().fates());
+        database.process().ifPresent(read -> settings.addAll(JvmSettings.fates(read.command())));
+        settings.addAll(HomeExtras.fates(folder, database.properties()));
+        settings.stream()
+                .filter(Setting::needsAccept)
+                .forEach(lost -> notes.add("Dropped %s: %s.".formatted(lost.key(), lost.effect())));
+        return notes;
+    }
+
+    /**
+     * A warning if Nacos's start script disagrees with the login switch.
+     *
+     * @throws CompanionRefusal if the script turns logins on and the settings do not
+     */
+    List<String> loginNotes(Map<String, String> environment) throws IOException, CompanionRefusal {
+        if (database.process().isPresent()) {
+            return List.of();
+        }
+        Map<String, byte[]> heads = new HashMap<>();
+        for (String name : LoginHints.FILES) {
+            Path file = folder.resolve(name);
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    heads.put(name, in.readNBytes(LoginHints.HEAD_BYTES));
+                }
+            }
+        }
+        Optional<LoginHints.Conflict> conflict =
+                LoginHints.conflict(database.properties(), heads, environment);
+        if (conflict.isPresent() && conflict.get().refuses()) {
+            throw new CompanionRefusal("in %s, %s.".formatted(folder, conflict.get().message()));
+        }
+        return conflict.map(found -> "Warning: " + found.message() + ".").stream().toList();
     }
 
     /** The member's own address, if the home or this machine's interfaces tell it. */

@@ -1,6 +1,10 @@
 package dev.catamaran.tool.companion;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
@@ -9,41 +13,49 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 
-/**
- * Configures the Nacos 2.x that takes a member's place, with the settings that a companion gets.
- */
+/** Configures the Nacos 2.x that takes a member's place. */
 public final class SuccessorSettings {
 
     private SuccessorSettings() {}
 
-    /** Rewrites the distribution's settings; its own stay beside them, ending in {@code .dist}. */
-    public static void write(
+    /**
+     * Rewrites the distribution's settings; its own stay beside them, ending in {@code .dist}. The
+     * variables for its start script go to {@code conf/catamaran.env}.
+     *
+     * @return lines for the operator: whether logins are on, and what was left behind
+     */
+    public static List<String> write(
             Path distribution, Path memberHome, Member address, Map<String, String> environment)
             throws IOException, CompanionRefusal {
-        Path folder = Distribution.read(distribution).folder();
-        Path file = folder.resolve("conf/application.properties");
-        Path original = file.resolveSibling("application.properties.dist");
-        Properties settings = new Properties();
         try {
-            MemberHome member = MemberHome.read(memberHome, environment);
-            settings.putAll(
-                    CompanionSettings.of(
-                            DatabaseSettings.entries(Files.exists(original) ? original : file),
-                            member.database(),
-                            member.folder().toString()));
-            member.database()
-                    .properties()
-                    .get("server.address")
-                    .ifPresent(bound -> settings.put("server.address", bound));
+            return write(
+                    Distribution.read(distribution).folder(),
+                    MemberHome.read(memberHome, environment),
+                    address,
+                    environment);
         } catch (SchemaException e) {
             throw new CompanionRefusal(String.valueOf(e.getMessage()));
         } catch (NacosProperties.UnresolvedException e) {
             throw new CompanionRefusal("in %s, %s.".formatted(memberHome, e.getMessage()));
         }
+    }
+
+    private static List<String> write(
+            Path folder, MemberHome member, Member address, Map<String, String> environment)
+            throws IOException, CompanionRefusal {
+        Path file = folder.resolve("conf/application.properties");
+        Path original = file.resolveSibling("application.properties.dist");
+        CompanionSettings derived = member.derive();
+        Properties settings = new Properties();
+        settings.putAll(
+                derived.forSuccessor(
+                        DatabaseSettings.entries(Files.exists(original) ? original : file)));
+        List<String> notes = member.notes(derived, environment);
         settings.put("server.port", Integer.toString(address.port()));
         settings.put("server.tomcat.basedir", folder.toString());
         settings.put("nacos.inetutils.ip-address", address.host());
@@ -54,13 +66,18 @@ public final class SuccessorSettings {
         if (!Files.exists(original)) {
             DurableFiles.replace(original, Files.readAllBytes(file));
         }
-        // a temporary file is created with mode 600, so the secrets are never readable by others
-        Path temporary = Files.createTempFile(folder.resolve("conf"), "application", ".tmp");
-        try {
-            DurableFiles.write(temporary, text.toByteArray());
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        PrivateFile.replace(file, text.toByteArray());
+
+        Path script = folder.resolve("bin/startup.sh");
+        boolean takesMemory =
+                Files.isRegularFile(script)
+                        && Files.readString(script, ISO_8859_1).contains("CUSTOM_NACOS_MEMORY");
+        Optional<ProcessSettings> process = member.database().process();
+        String variables =
+                JvmSettings.of(process, derived.carried(), JvmSettings.installedLocales())
+                        .forStartScript(
+                                takesMemory, process.map(old -> old.command().heapMb()).orElse(0));
+        DurableFiles.replace(folder.resolve("conf/catamaran.env"), variables.getBytes(UTF_8));
+        return notes;
     }
 }

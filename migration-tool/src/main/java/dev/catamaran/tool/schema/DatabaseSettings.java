@@ -1,6 +1,8 @@
 package dev.catamaran.tool.schema;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.home.ServerJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,20 +15,64 @@ import java.util.Optional;
  * What the home of a Nacos server or Catamaran member says about its config database. The accessors
  * throw {@link NacosProperties.UnresolvedException} for a placeholder without a value.
  *
- * @param hasDerbyData whether the home holds an embedded database
+ * @param mayEmbed whether the server uses its embedded database unless a platform says otherwise
+ * @param nacos1 whether the server is known to be Nacos 1.x
+ * @param process the reading of the running server, if that is the source
  */
-public record DatabaseSettings(NacosProperties properties, boolean hasDerbyData) {
+public record DatabaseSettings(
+        NacosProperties properties,
+        boolean mayEmbed,
+        boolean nacos1,
+        Optional<ProcessSettings> process) {
 
     /** The embedded database, below a home. */
     public static final String DERBY_FOLDER = "data/derby-data";
 
+    /** The settings of a server of unknown version, whose process was not read. */
+    public DatabaseSettings(NacosProperties properties, boolean hasDerbyData) {
+        this(properties, hasDerbyData, false, Optional.empty());
+    }
+
+    /** The settings of a running server. */
+    public static DatabaseSettings of(ProcessSettings process) {
+        Map<String, String> options = process.command().options();
+        return new DatabaseSettings(
+                process.properties(),
+                Boolean.parseBoolean(options.get("nacos.standalone"))
+                        || Boolean.parseBoolean(options.get("embeddedStorage")),
+                process.version().startsWith("1."),
+                Optional.of(process));
+    }
+
     /**
-     * Reads the files of a home.
+     * Reads what {@code upgrade settings --save} wrote.
+     *
+     * @throws SchemaException if it cannot be read
+     */
+    public static DatabaseSettings saved(Path file) throws SchemaException {
+        try {
+            return of(ProcessSettings.fromJson(Files.readAllBytes(file)));
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new SchemaException(
+                    "unreadable-settings",
+                    "the saved settings are missing, damaged or another user's",
+                    file.toString(),
+                    "Save them while the server runs, as its user: catamaran upgrade settings HOME"
+                            + " --pid PID --save FILE.");
+        }
+    }
+
+    /**
+     * Reads the file that {@link ProcessSettings#VARIABLE} names, or else the files of a home.
      *
      * @throws SchemaException if it has no settings, or malformed ones
      */
     public static DatabaseSettings read(Path home, Map<String, String> environment)
             throws IOException {
+        String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
+        if (!saved.isEmpty()) {
+            return saved(Path.of(saved));
+        }
         Map<String, String> files = new HashMap<>();
         for (String name : NacosProperties.FILES) {
             files.putAll(entries(home.resolve(name)));
@@ -40,7 +86,11 @@ public record DatabaseSettings(NacosProperties properties, boolean hasDerbyData)
         }
         return new DatabaseSettings(
                 new NacosProperties(files, Map.of(), environment),
-                Files.isDirectory(home.resolve(DERBY_FOLDER)));
+                Files.isDirectory(home.resolve(DERBY_FOLDER)),
+                ServerJar.read(home.resolve(ServerJar.PATH))
+                        .filter(jar -> jar.version().toString().startsWith("1."))
+                        .isPresent(),
+                Optional.empty());
     }
 
     /** The entries of a properties file; none if it does not exist. */
@@ -58,11 +108,28 @@ public record DatabaseSettings(NacosProperties properties, boolean hasDerbyData)
 
     /** In lower case, such as {@code mysql}. */
     public String platform() {
-        // without a platform, a server in cluster mode uses db.url unless it was told to embed
-        return properties
-                .get("spring.sql.init.platform", "spring.datasource.platform")
-                .orElse(hasDerbyData ? "derby" : "mysql")
-                .toLowerCase(Locale.ROOT);
+        String named =
+                (nacos1
+                                ? properties.get("spring.datasource.platform")
+                                : properties.get(
+                                        "spring.sql.init.platform", "spring.datasource.platform"))
+                        .orElse("")
+                        .toLowerCase(Locale.ROOT);
+        // The official image's default is two quote characters. Nacos 1.x knows no word but mysql,
+        // although forks of it know other databases, whose URLs then show it.
+        boolean understood =
+                named.equals("mysql")
+                        || (named.matches("\\w+")
+                                && (!nacos1
+                                        || url(0).filter(
+                                                        url ->
+                                                                !url.matches(
+                                                                        "jdbc:(mysql|mariadb):.*"))
+                                                .isPresent()));
+        if (understood) {
+            return named;
+        }
+        return mayEmbed ? "derby" : "mysql";
     }
 
     /** Whether the configuration is in embedded Derby. */

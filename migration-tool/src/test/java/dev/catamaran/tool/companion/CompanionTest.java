@@ -85,7 +85,8 @@ class CompanionTest {
                 "2.5.1 | db.user=${NOT_SET} | | NOT_SET",
                 "2.5.1 | db.url.0=jdbc:mysql://u:hidden@h/db | | is not understood",
                 "2.5.1 | nacos.core.auth.system.type=oidc | | is oidc",
-                "2.5.1 | nacos.core.auth.server.identity.value= | | identity.value is not set",
+                "2.5.1 | nacos.core.auth.enabled=true # on | | neither true nor false",
+                "2.5.1 | nacos.core.auth.enabled=\"true\" | | neither true nor false",
                 "2.5.1 | nacos.core.auth.default.token.secret.key=hidden | | 32 bytes",
                 "2.5.1 | " + SECRET + "=other" + BASE64 + " | | differ",
                 "2.5.1 | | 127.0.0.1:8857 | is in the member list",
@@ -127,9 +128,14 @@ class CompanionTest {
         NacosProperties member =
                 new NacosProperties(
                         NacosProperties.parse((HOME + more).getBytes(UTF_8)), Map.of(), Map.of());
-        return CompanionSettings.of(
-                Map.of("base.key", "kept", "db.url.1", "other", "nacos.member.list", "other"),
-                new DatabaseSettings(member, false),
-                "home");
+        return new CompanionSettings(new DatabaseSettings(member, false), "home")
+                .forCompanion(
+                        Map.of(
+                                "base.key",
+                                "kept",
+                                "db.url.1",
+                                "other",
+                                "nacos.member.list",
+                                "other"));
     }
 }

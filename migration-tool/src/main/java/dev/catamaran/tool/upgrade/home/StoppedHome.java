@@ -160,8 +160,9 @@ public final class StoppedHome {
             throw new HomeRefusal(
                     layout.clusterConf() + " is missing. Write the member list into it.");
         }
+        List<String> notes;
         try {
-            SuccessorSettings.write(target, layout.home(), address, environment);
+            notes = SuccessorSettings.write(target, layout.home(), address, environment);
         } catch (CompanionRefusal refusal) {
             throw new HomeRefusal(String.valueOf(refusal.getMessage()));
         }
@@ -170,7 +171,42 @@ public final class StoppedHome {
         if (!handedOver) {
             handOver(data);
         }
-        return "Nacos 2.x in " + target + " has this node's settings and data.";
+        return ("Nacos 2.x in %s has this node's settings and data. Export the variables of its"
+                        + " conf/catamaran.env before bin/startup.sh.\n%s")
+                .formatted(target, String.join("\n", notes));
+    }
+
+    /** Undoes the hand-over of {@link #forNacos2}, with whatever Nacos 2.x has written since. */
+    public String backFromNacos2(Path nacos) throws IOException, HomeRefusal {
+        Path data = nacos.toAbsolutePath().normalize().resolve("data");
+        Path own = layout.home().resolve("data");
+        if (!Files.isRegularFile(data.resolve(STATE))) {
+            if (!Files.isRegularFile(own.resolve(STATE))) {
+                throw new HomeRefusal(
+                        ("neither %s nor %s holds a member's data. Name the home and the Nacos 2.x"
+                                        + " that for-nacos2 was given.")
+                                .formatted(own, data));
+            }
+            return "Nacos 2.x has no data of " + layout.home() + "; a member can start there.";
+        }
+        at(nacos);
+        if (Files.isSymbolicLink(data) && Files.exists(own) && Files.isSameFile(data, own)) {
+            Files.delete(data);
+        } else {
+            if (Files.isRegularFile(own.resolve(STATE))) {
+                throw new HomeRefusal(
+                        "both %s and %s hold a member's data. Move the older one away."
+                                .formatted(own, data));
+            }
+            if (Files.exists(own, LinkOption.NOFOLLOW_LINKS)) {
+                // left by a server that was started on the home after the hand-over
+                Files.move(own, unused(layout.home(), "data-"), StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.move(data, own, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(layout.home());
+        }
+        DurableFiles.sync(data.resolveSibling("."));
+        return layout.home() + " has its data again; a member can start there.";
     }
 
     /** Data on a volume of its own stays there, behind a link. */

@@ -1,0 +1,85 @@
+package dev.catamaran.tool.companion;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The plugins and the log configuration of a 1.x home, which the next servers do not get. */
+final class HomeExtras {
+
+    /** The start of the SHA-256, without white space, of each file that 1.3.0 to 1.4.8 shipped. */
+    private static final Set<String> STOCK_LOG_CONFIGURATIONS =
+            Set.of(
+                    "1878b57a443545a1",
+                    "f65655bf9d1c961e",
+                    "4c7585d525b8e615",
+                    "7ed1c8996258c54b",
+                    "7cf0f8ae04f12c11");
+
+    private HomeExtras() {}
+
+    static List<Setting> fates(Path home, NacosProperties settings) throws IOException {
+        List<Setting> fates = new ArrayList<>();
+        Path plugins = home.resolve("plugins");
+        if (Files.isDirectory(plugins)) {
+            try (Stream<Path> files = Files.walk(plugins.resolve("."))) {
+                files.map(file -> home.normalize().relativize(file.normalize()).toString())
+                        .filter(name -> name.endsWith(".jar"))
+                        .sorted()
+                        .forEach(name -> fates.add(plugin(name)));
+            }
+        }
+        String key = "conf/nacos-logback.xml";
+        Path file = home.resolve(logConfiguration(settings, key));
+        if (Files.isRegularFile(file)) {
+            fates.add(
+                    STOCK_LOG_CONFIGURATIONS.contains(digest(Files.readAllBytes(file)))
+                            ? Setting.unnecessary(key, file.toString(), "it is the stock file")
+                            : Setting.lost(
+                                    key,
+                                    file.toString(),
+                                    "it was changed, and Nacos 2.x logs by its own file; repeat the"
+                                            + " change there"));
+        }
+        return fates;
+    }
+
+    private static String logConfiguration(NacosProperties settings, String fallback) {
+        try {
+            return settings.get("logging.config").orElse(fallback).replaceFirst("^file:", "");
+        } catch (NacosProperties.UnresolvedException listedWithItsKey) {
+            return fallback;
+        }
+    }
+
+    private static Setting plugin(String name) {
+        return name.contains("mysql-connector")
+                ? Setting.unnecessary(name, "plugin", "Nacos 2.x has its own MySQL driver")
+                : Setting.lost(
+                        name,
+                        "plugin",
+                        "it is not loaded; put its build for Nacos 2.x into that distribution's"
+                                + " plugins");
+    }
+
+    private static String digest(byte[] file) {
+        byte[] text = SavedText.decode(file).replaceAll("\\s", "").getBytes(UTF_8);
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 8);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new AssertionError("every JVM has SHA-256", impossible);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.catamaran.tool.companion;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.tool.home.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** Writes files that hold secrets. */
+public final class PrivateFile {
+
+    private PrivateFile() {}
+
+    /** Replaces a file at once with one that only its owner can read. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        Path folder = requireNonNull(file.toAbsolutePath().getParent());
+        // a temporary file is created with mode 600, so the secrets are never readable by others
+        Path temporary = Files.createTempFile(folder, "settings", ".catamaran-tmp");
+        try {
+            DurableFiles.write(temporary, content);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(folder);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.catamaran.tool.companion;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.registry.settings.JavaCommand;
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.registry.settings.ProcessSettings.SettingsFile;
+import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.schema.SchemaException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads the settings of a running Nacos server from {@code /proc} and the files that it loaded. */
+public final class RunningServer {
+
+    /** The kernel tells a process's start only to about a second. */
+    private static final int START_SLACK_SECONDS = 2;
+
+    private RunningServer() {}
+
+    /** Reads the process, which must be the Nacos server of this home. */
+    public static ProcessSettings read(Path home, long pid) throws IOException, CompanionRefusal {
+        Instant started =
+                ProcessHandle.of(pid)
+                        .flatMap(process -> process.info().startInstant())
+                        .orElseThrow(
+                                () ->
+                                        new CompanionRefusal(
+                                                ("there is no process %d. Name the java process of"
+                                                                + " the Nacos server with --pid.")
+                                                        .formatted(pid)));
+        return read(home, Path.of("/proc", Long.toString(pid)), started);
+    }
+
+    static ProcessSettings read(Path home, Path proc, Instant started)
+            throws IOException, CompanionRefusal {
+        List<String> words;
+        Map<String, String> environment = new HashMap<>();
+        Path directory;
+        try {
+            words = strings(proc.resolve("cmdline"));
+            for (String variable : strings(proc.resolve("environ"))) {
+                String[] pair = variable.split("=", 2);
+                environment.put(pair[0], pair.length == 2 ? pair[1] : "");
+            }
+            directory = Files.readSymbolicLink(proc.resolve("cwd"));
+        } catch (IOException unreadable) {
+            throw new CompanionRefusal(
+                    ("%s cannot be read, so the server's real settings are unknown. Run this as the"
+                                    + " user that runs Nacos.")
+                            .formatted(proc));
+        }
+        JavaCommand command = JavaCommand.parse(words, environment);
+        String named = command.options().get("nacos.home");
+        if (named == null
+                || !Files.exists(directory.resolve(named))
+                || !Files.isSameFile(directory.resolve(named), home)) {
+            throw new CompanionRefusal(
+                    ("%s is not the Nacos server of %s: its -Dnacos.home is %s. Name the java"
+                                    + " process of that server with --pid.")
+                            .formatted(proc, home, named == null ? "not set" : named));
+        }
+        Optional<ServerJar> jar =
+                ServerJar.read(
+                        command.jar().isEmpty()
+                                ? home.resolve(ServerJar.PATH)
+                                : directory.resolve(command.jar()));
+        String version = jar.map(read -> read.version().toString()).orElse("");
+        try {
+            List<SettingsFile> files = List.of();
+            // twice, because a file can name the profiles whose files are loaded too
+            for (int pass = 0; pass < 2; pass++) {
+                NacosProperties known =
+                        new ProcessSettings(version, files, command, environment).properties();
+                List<Path> paths = new ArrayList<>();
+                paths.add(home.toAbsolutePath().resolve("conf/application.properties"));
+                ProcessSettings.locations(known).forEach(at -> paths.add(directory.resolve(at)));
+                files = files(jar, paths, started.plusSeconds(START_SLACK_SECONDS));
+            }
+            return ProcessSettings.of(version, files, command, environment);
+        } catch (SchemaException | NacosProperties.UnresolvedException unreadable) {
+            throw new CompanionRefusal(String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    private static List<SettingsFile> files(
+            Optional<ServerJar> jar, List<Path> paths, Instant started)
+            throws IOException, CompanionRefusal {
+        List<SettingsFile> files = new ArrayList<>();
+        // 1.4.8 ships no token secret in conf, and signs with the one inside its jar
+        Map<String, String> defaults = new TreeMap<>(jar.map(ServerJar::defaults).orElse(Map.of()));
+        defaults.keySet().removeIf(key -> !key.startsWith("nacos.core.auth."));
+        files.add(new SettingsFile("the server's jar", defaults, false));
+        for (Path path : paths) {
+            String name = path.normalize().toString();
+            for (String ending : List.of(".yml", ".yaml")) {
+                Path yaml = Path.of(name.replaceFirst("\\.(properties|ya?ml)$", "") + ending);
+                if (Files.exists(yaml)) {
+                    throw new CompanionRefusal(
+                            ("the server also loads %s, and only properties files can be read. Move"
+                                 + " its settings into conf/application.properties.")
+                                    .formatted(yaml));
+                }
+            }
+            if (Files.isRegularFile(path)) {
+                files.removeIf(file -> file.name().equals(name));
+                files.add(
+                        new SettingsFile(
+                                name,
+                                DatabaseSettings.entries(path),
+                                Files.getLastModifiedTime(path).toInstant().isAfter(started)));
+            }
+        }
+        return files;
+    }
+
+    private static List<String> strings(Path file) throws IOException {
+        return List.of(new String(Files.readAllBytes(file), UTF_8).split("\0"));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.catamaran.tool.companion;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.registry.settings.DerivedIdentity;
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What an upgrade does with the settings of one server, and what would stop it. This is the JSON of
+ * {@code upgrade settings}; it holds no secrets.
+ *
+ * @param logins whether callers must log in; true also if the switch is unreadable
+ * @param digests keyed hashes of what must be equal on all nodes; none without a salt
+ * @param heapMb the process's {@code -Xmx}; 0 if it is unknown
+ */
+public record SettingsReport(
+        boolean logins,
+        List<Setting> settings,
+        List<Finding> findings,
+        Map<String, String> digests,
+        int heapMb,
+        List<String> notes) {
+
+    /**
+     * Reports on a home.
+     *
+     * @param nacos the unpacked Nacos 2.x, if it is to be checked too
+     * @param salt the key of the digests; may be empty
+     */
+    public static SettingsReport of(
+            Path home,
+            DatabaseSettings read,
+            Optional<Path> nacos,
+            Optional<Member> address,
+            String salt,
+            Map<String, String> environment)
+            throws IOException {
+        NacosProperties properties = read.properties();
+        CompanionSettings derived = new CompanionSettings(read, home.toString());
+        List<Setting> settings = new ArrayList<>(derived.carried().fates());
+        read.process().ifPresent(process -> settings.addAll(JvmSettings.fates(process.command())));
+        settings.addAll(HomeExtras.fates(home, properties));
+
+        List<Finding> findings = new ArrayList<>(derived.findings());
+        List<String> notes = new ArrayList<>();
+        boolean logins = true;
+        try {
+            logins = properties.logins();
+        } catch (NacosProperties.UnresolvedException unreadable) {
+            findings.add(CompanionSettings.unreadable(home.toString(), unreadable));
+        }
+        try {
+            findings.addAll(SettingsChecks.ofMember(properties, address));
+            if (read.process().isPresent()) {
+                ProcessSettings process = read.process().get();
+                findings.addAll(SettingsChecks.ofProcess(process, logins));
+                SettingsChecks.legacyConsoleLogin(properties, logins).ifPresent(settings::add);
+                process.files().stream()
+                        .filter(ProcessSettings.SettingsFile::changed)
+                        .map(file -> file.name() + " was changed after the server started.")
+                        .forEach(notes::add);
+            } else {
+                notes.add("No process was read, so its options and variables are unknown.");
+                notes.addAll(new MemberHome(home, read, new TreeSet<>()).loginNotes(environment));
+            }
+        } catch (NacosProperties.UnresolvedException unreadable) {
+            findings.add(CompanionSettings.unreadable(home.toString(), unreadable));
+        } catch (CompanionRefusal conflict) {
+            logins = true;
+            findings.add(
+                    new Finding(
+                            "logins-unknown",
+                            String.valueOf(conflict.getMessage()).replaceFirst("\\.$", ""),
+                            "Name the running server with --pid."));
+        }
+        findings.addAll(SettingsChecks.ofNode(home, nacos));
+        return new SettingsReport(
+                logins,
+                settings.stream().distinct().toList(),
+                findings.stream().distinct().toList(),
+                salt.isEmpty() ? Map.of() : digests(derived, logins, salt.getBytes(UTF_8)),
+                read.process().map(process -> process.command().heapMb()).orElse(0),
+                notes);
+    }
+
+    private static Map<String, String> digests(
+            CompanionSettings derived, boolean logins, byte[] salt) {
+        TreeSet<String> databases = new TreeSet<>();
+        for (int i = 0; !derived.value("db.url." + i).isEmpty(); i++) {
+            databases.add(derived.value("db.url." + i).split("\\?", 2)[0]);
+        }
+        Map<String, String> digests = new TreeMap<>();
+        digests.put("token secret", logins ? HexFormat.of().formatHex(derived.tokenKey()) : "");
+        digests.put(
+                "server identity",
+                derived.value(CompanionSettings.IDENTITY_KEY)
+                        + "\n"
+                        + derived.value(CompanionSettings.IDENTITY_VALUE));
+        digests.put("database", String.join("\n", databases));
+        digests.replaceAll((name, value) -> DerivedIdentity.hmac(salt, name + "\n" + value));
+        return digests;
+    }
+}
