@@ -13,6 +13,14 @@ export const phaseIndex = (status) => PHASES.indexOf(status.fence?.from ?? statu
 export const leadsBack = (reason, status) => reason.rule.startsWith('way-back')
   || (PHASES.includes(reason.step) && PHASES.indexOf(reason.step) < phaseIndex(status));
 
+/** The key of the text for the way back where no phase lies behind. */
+export function wayBack(status) {
+  if (status.phase === 'FINALIZED') return 'backFinal';
+  if (status.phase !== 'LEGACY') return 'nothingNow';
+  const nacos1 = status.members.some((member) => member.kind === 'REAL' && !/^[2-9]/.test(member.version ?? ''));
+  return nacos1 ? 'backLegacy' : 'backMembers';
+}
+
 export const asReason = (finding) => ({
   rule: finding.check, member: finding.member, evidence: `${finding.evidence}; ${finding.danger}`, change: finding.advice
 });
@@ -23,7 +31,11 @@ function ofThisMember({ status, metrics }) {
     !status.ready && { rule: 'not-ready', evidence: status.outOfService },
     status.notSaved && { rule: 'not-saved', evidence: status.notSaved },
     status.broken && { rule: 'member-broken', member: status.member, evidence: status.broken },
-    upstreams.length > 0 && upstreams.every((metric) => metric.value === 0) && { rule: 'no-upstream' }
+    upstreams.length > 0 && upstreams.every((metric) => metric.value === 0) && {
+      rule: 'no-upstream',
+      evidence: `no answer from ${upstreams.map((metric) => /upstream="([^"]*)"/.exec(metric.labels)?.[1]).join(', ')}`,
+      change: "start one of them, or a companion ('catamaran companion', then set catamaran.config.upstream)"
+    }
   ];
 }
 

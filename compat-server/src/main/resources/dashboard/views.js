@@ -1,7 +1,7 @@
 // Draws each section of the page from the answers of one poll.
 
 import { byId, element, LANGUAGE, localTime, rule, show, showRows, word } from './page.js';
-import { asReason, leadsBack, phaseIndex, PHASES } from './verdict.js';
+import { asReason, leadsBack, phaseIndex, PHASES, wayBack } from './verdict.js';
 
 const note = (key) => element('p', word(key), 'soft');
 
@@ -49,11 +49,12 @@ function showPhases(status) {
 
 function showSteps({ status, reasons, preflight }) {
   const final = status.phase === 'FINALIZED';
-  const shown = reasons.filter((reason) => reason.rule !== 'finalized-is-final');
+  const shown = reasons.filter((reason) => reason.rule !== 'finalized-is-final')
+    .filter((reason) => !(status.held && reason.rule === 'order-needed'));
   const forward = shown.filter((reason) => !leadsBack(reason, status)).map(reasonBox);
   const back = shown.filter((reason) => leadsBack(reason, status)).map(reasonBox);
   show('forward', forward.length ? forward : [note(final ? 'nextFinal' : 'nothingNow')]);
-  show('back', back.length ? back : [note((final && 'backFinal') || (status.phase === 'LEGACY' && 'backLegacy') || 'nothingNow')]);
+  show('back', back.length ? back : [note(wayBack(status))]);
   byId('preflight-section').hidden = preflight.length === 0;
   show('preflight', preflight.map(asReason).map(reasonBox));
 }
@@ -111,7 +112,7 @@ function showHistory(moves) {
     item.append(
       element('p', move.held ? `${title} (${word('held')})` : title, 'rule'),
       element('p', `${localTime(move.at)} · ${word('epoch')} ${move.epoch}`, 'soft'),
-      ...serverTexts(`move ${move.revision}`, [move.because]));
+      ...serverTexts(`move ${move.revision}`, [move.because.replace(/^held: held: /, 'held: ')]));
     return item;
   });
   show('timeline', items.length ? items : [element('li', word('noMoves'))]);
@@ -122,6 +123,7 @@ export function showCluster(cluster) {
   showPhases(status);
   showSteps(cluster);
   showMembers(status);
+  show('logins', status.logins === false ? [note('loginsOff')] : []);
   showStacks(status);
   showMirror(status.mirror);
   showClients(status);

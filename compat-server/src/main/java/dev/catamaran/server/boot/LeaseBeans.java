@@ -71,6 +71,9 @@ class LeaseBeans {
                         settings.self(),
                         LeaseLimits.forHeap(Runtime.getRuntime().maxMemory()),
                         clockwork);
+        if (!settings.expiresInstances()) {
+            leases.run(LeaseTable::keepSilentInstances);
+        }
         jraft.leasesAre(
                 key -> !leases.isLoaded() || leases.call(table -> table.instance(key)).isPresent());
         return leases;

@@ -26,6 +26,8 @@ import dev.catamaran.server.web.cluster.StackTables;
 import dev.catamaran.server.web.internal.UndecidedRulesFilter;
 import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.InstanceServlet;
+import dev.catamaran.server.web.naming.LongHold;
+import dev.catamaran.server.write.WriteService;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -201,6 +203,11 @@ class WebBeans {
         bean.addUrlPatterns(underBothContextPaths(settings, List.of("/nacos/v1/ns/raft/*")));
         bean.setAsyncSupported(true);
         return bean;
+    }
+
+    @Bean
+    LongHold longHold(WriteService writes, ServerSettings settings) {
+        return new LongHold(writes, settings.longWriteHold());
     }
 
     @Bean

@@ -66,6 +66,14 @@ public final class LeaseTable {
     }
 
     /**
+     * Obeys {@code nacos.naming.expireInstance=false}: without heartbeats an instance only turns
+     * unhealthy.
+     */
+    public void keepSilentInstances() {
+        timers.keepSilentInstances();
+    }
+
+    /**
      * Sets the time of the next steps.
      *
      * @param nowMs a monotonic clock, which alone decides on expiry

@@ -39,6 +39,7 @@ final class LeaseTimers {
     private final LeaseStore store;
     private final LeaseLimits limits;
     private long sweptAt = Lease.NEVER;
+    private boolean keepsSilent;
 
     /**
      * What a sweep must know of the cluster.
@@ -59,6 +60,10 @@ final class LeaseTimers {
     LeaseTimers(LeaseStore store, LeaseLimits limits) {
         this.store = store;
         this.limits = limits;
+    }
+
+    void keepSilentInstances() {
+        keepsSilent = true;
     }
 
     /** Takes a heartbeat of the given time, which revives the lease if it has ended. */
@@ -181,6 +186,13 @@ final class LeaseTimers {
     }
 
     private void applyDeadlines(Lease lease) {
+        if (keepsSilent
+                && lease.beats()
+                && lease.state == LeaseState.ACTIVE
+                && !lease.isOmitted()) {
+            // the deadline stays just ahead, since other members are sent the time that is left
+            lease.expiresAt = Math.max(lease.expiresAt, store.now + STALL_MS);
+        }
         if (store.now < lease.expiresAt) {
             if (lease.beats() && store.now >= lease.unhealthyAt) {
                 store.setHealthy(lease, false);

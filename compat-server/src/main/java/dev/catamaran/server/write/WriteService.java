@@ -20,9 +20,11 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * Carries a client's write to the stack that is the primary when it can be taken. A write that
@@ -37,6 +39,11 @@ public final class WriteService {
      * Writes held at once; more are refused at once, so that a long election cannot fill memory.
      */
     static final int MAX_HELD = 10_000;
+
+    /**
+     * Writes that are repeated beyond the hold at once: each keeps a connection and its buffers.
+     */
+    static final int MAX_REPEATED = 256;
 
     /** Pause before a refused write is offered again when nothing else wakes it. */
     private static final Duration RETRY_PAUSE = Duration.ofMillis(40);
@@ -56,6 +63,7 @@ public final class WriteService {
     private final Clockwork clockwork;
     private final PauseDetector pauses;
     private final Queue<Held> waiting = new ConcurrentLinkedQueue<>();
+    private final Semaphore repeating = new Semaphore(MAX_REPEATED);
     private final AtomicInteger held = new AtomicInteger();
 
     /**
@@ -128,6 +136,51 @@ public final class WriteService {
         Held write = new Held(command, clockwork.nanoTime() + hold.toNanos());
         attempt(write);
         return write.result;
+    }
+
+    /**
+     * Executes a write for a client that waits longer than the hold, and repeats it while it was
+     * certainly not executed. No thread waits meanwhile.
+     *
+     * @param write calls {@link #write} or {@link #update}
+     * @param patience no hold is begun that would end later than this from now
+     */
+    public CompletableFuture<WriteResult> repeated(
+            Supplier<CompletableFuture<WriteResult>> write, Duration patience) {
+        long lastStartNanos = clockwork.nanoTime() + patience.minus(hold).toNanos();
+        return write.get()
+                .thenCompose(
+                        result ->
+                                mayRepeat(result, lastStartNanos) && repeating.tryAcquire()
+                                        ? repeat(write, result, lastStartNanos)
+                                                .whenComplete((end, failure) -> repeating.release())
+                                        : CompletableFuture.completedFuture(result));
+    }
+
+    private CompletableFuture<WriteResult> repeat(
+            Supplier<CompletableFuture<WriteResult>> write, WriteResult last, long lastStartNanos) {
+        CompletableFuture<WriteResult> paused = new CompletableFuture<>();
+        timer.schedule(() -> paused.complete(last), RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+        return paused.thenCompose(
+                refusal ->
+                        mayRepeat(refusal, lastStartNanos)
+                                ? write.get()
+                                        .thenCompose(
+                                                result ->
+                                                        mayRepeat(result, lastStartNanos)
+                                                                ? repeat(
+                                                                        write,
+                                                                        result,
+                                                                        lastStartNanos)
+                                                                : CompletableFuture.completedFuture(
+                                                                        result))
+                                : CompletableFuture.completedFuture(refusal));
+    }
+
+    private boolean mayRepeat(WriteResult result, long lastStartNanos) {
+        return result instanceof WriteResult.NotNow
+                && !result.equals(HALTED)
+                && clockwork.nanoTime() - lastStartNanos < 0;
     }
 
     /**

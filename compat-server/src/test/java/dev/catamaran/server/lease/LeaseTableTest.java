@@ -87,6 +87,20 @@ class LeaseTableTest {
     }
 
     @Test
+    void withoutExpiryASilentInstanceStaysUnhealthyUntilItBeatsOrIsDeregistered() {
+        table.keepSilentInstances();
+        table.register(plain(80));
+
+        pass(600_000);
+        assertThat(state()).isEqualTo("unhealthy");
+        assertThat(table.beat(KEY, false)).isEqualTo(Beat.RENEWED);
+        assertThat(state()).isEqualTo("healthy");
+        table.deregister(KEY);
+        pass(1_000);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
     void aLightBeatRevivesAnExpiredLeaseWithItsFieldsForThreeMinutes() {
         InstanceRecord declared = instance(KEY, 7, false, Map.of("k", "v"));
         table.register(declared);

@@ -75,6 +75,52 @@ class WriteServiceTest {
         assertThat(service.heldCount()).isZero();
     }
 
+    @Test
+    void aPatientClientsWriteOutlastsTheHold() {
+        WriteService service = service(Duration.ofMillis(1));
+        AtomicInteger tries = new AtomicInteger();
+        watch.move(FENCED);
+        CompletableFuture<WriteResult> held =
+                service.repeated(
+                        () -> {
+                            tries.incrementAndGet();
+                            return service.write(PUT);
+                        },
+                        Duration.ofSeconds(20));
+        await().until(() -> tries.get() > 2);
+
+        watch.move(FENCED.movedTo(Phase.JRAFT));
+
+        assertThat(join(held)).isEqualTo(new WriteResult.Done());
+        assertThat(jraft.origins()).hasSize(1);
+    }
+
+    @Test
+    void patienceEndsAndAnUnknownOutcomeIsNeverRepeated() {
+        WriteService service = service(Duration.ofMillis(1));
+        CompletableFuture<WriteResult> unknown =
+                CompletableFuture.completedFuture(new WriteResult.Unknown("lost"));
+        watch.move(FENCED);
+
+        assertThat(service.repeated(() -> unknown, Duration.ofSeconds(20)))
+                .isCompletedWithValue(unknown.join());
+        assertThat(join(service.repeated(() -> service.write(PUT), Duration.ofMillis(100))))
+                .isInstanceOf(WriteResult.NotNow.class);
+    }
+
+    @Test
+    void onlySoManyWritesOutlastTheHold() {
+        WriteService service = service(Duration.ofMillis(1));
+        CompletableFuture<WriteResult> refused =
+                CompletableFuture.completedFuture(new WriteResult.NotNow("no leader"));
+        for (int i = 0; i < WriteService.MAX_REPEATED; i++) {
+            assertThat(service.repeated(() -> refused, Duration.ofSeconds(20))).isNotDone();
+        }
+
+        assertThat(service.repeated(() -> refused, Duration.ofSeconds(20)))
+                .isCompletedWithValue(refused.join());
+    }
+
     /** Its client has asked another member by now, and may have written again. */
     @Test
     void whatWasSentDuringAHaltIsRefused() {

@@ -69,6 +69,10 @@ final class BesideReal {
                                 + " that it replaces");
     }
 
+    Optional<String> awaitsSnapshotFrom() {
+        return group.flatMap(known -> known.reader().awaitsSnapshotFrom());
+    }
+
     /** Whether this member has all that the group holds. */
     boolean isCurrent() {
         return group.filter(known -> !known.reader().isCurrent()).isEmpty();

@@ -11,17 +11,22 @@ import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this member's records to those of the group for which real 1.4 servers have left the HTTP
  * raft, and writes through its leader.
  */
 final class GroupReader implements RealLeader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupReader.class);
 
     /** Shorter than a client's patience; a look that found no majority is repeated. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
@@ -33,6 +38,7 @@ final class GroupReader implements RealLeader {
     private final AtomicLong reads = new AtomicLong();
     private long lastTaken;
     private volatile boolean current;
+    private volatile boolean lacksSnapshot;
 
     GroupReader(RaftLoop loop, StoreOf14 store) {
         this.loop = requireNonNull(loop, "loop is null");
@@ -82,6 +88,26 @@ final class GroupReader implements RealLeader {
         if (current) {
             lastTaken = read;
         }
+        if (copy != null) {
+            boolean lacks = !copy.whole() && loop.state().filter(GroupReader::isEmpty).isPresent();
+            if (lacks && !lacksSnapshot) {
+                LOG.warn(
+                        "awaits-snapshot leader={} because=\"{}\" advice={}",
+                        store.leader().orElse("none"),
+                        LegacyStack.SNAPSHOT_REASON,
+                        LegacyStack.SNAPSHOT_REMEDY);
+            }
+            lacksSnapshot = lacks;
+        }
+    }
+
+    private static boolean isEmpty(MemberState state) {
+        return state.held().datums().size() + state.held().tombstones().size() == 0;
+    }
+
+    /** The Nacos leader without whose snapshot this member cannot serve; empty if it needs none. */
+    Optional<String> awaitsSnapshotFrom() {
+        return lacksSnapshot ? store.leader() : Optional.empty();
     }
 
     private Event event(StoreOf14.Copy copy) {

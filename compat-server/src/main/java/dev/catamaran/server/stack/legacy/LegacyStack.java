@@ -52,6 +52,20 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     /** Name of the one group in positions and in the status. */
     public static final String GROUP = "legacy";
 
+    /** Why a member {@linkplain #awaitsSnapshotFrom awaits a snapshot}. */
+    public static final String SNAPSHOT_REASON =
+            "this member has no records, and the log of naming_persistent_service may lack older"
+                + " ones; it serves nothing before a snapshot";
+
+    /**
+     * JRaft sends a snapshot only for entries that it has dropped, and keeps those since the last
+     * but one.
+     */
+    public static final String SNAPSHOT_REMEDY =
+            "start it on the home of the server that it replaces; or stop it, twice make a"
+                + " persistent write and send the Nacos leader doSnapshot, and start it on an empty"
+                + " home (docs/reference/mixed-clusters.md)";
+
     /** Longest wait for the last changes of the mirror before the files are archived. */
     private static final Duration LAST_CHANGES = Duration.ofSeconds(3);
 
@@ -341,6 +355,11 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     /** Whether it has gone with real servers that left the HTTP raft, and is in none. */
     public boolean hasLeft() {
         return rules() == LegacySettings.Rules.LEFT;
+    }
+
+    /** The Nacos 1.4 leader whose snapshot this member waits for; empty if it waits for none. */
+    public Optional<String> awaitsSnapshotFrom() {
+        return hasLeft() ? besideReal.awaitsSnapshotFrom() : Optional.empty();
     }
 
     /** By which rules its raft plays. */

@@ -62,6 +62,9 @@ final class LegacyController {
         node.put("rules", stack.rules().name().toLowerCase(Locale.ROOT));
         node.put("runs", stack.state().isPresent());
         stack.state().ifPresent(state -> describe(node, state));
+        Optional<String> snapshotFrom = stack.awaitsSnapshotFrom();
+        node.put("awaitsSnapshot", snapshotFrom.isPresent());
+        node.put("snapshotFrom", snapshotFrom.orElse(""));
         node.put("writtenAgain", stack.writtenAgain());
         node.put("detail", stack.status().detail());
         ObjectNode others = node.putObject("members");

@@ -6,6 +6,7 @@ import dev.catamaran.judgement.Stack;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.client.ClientDirectory;
 import dev.catamaran.server.health.HealthChecks;
 import dev.catamaran.server.ops.Callers;
@@ -21,6 +22,7 @@ import dev.catamaran.server.ops.ProofDesk;
 import dev.catamaran.server.ops.Reasons;
 import dev.catamaran.server.ops.RecordLines;
 import dev.catamaran.server.ops.StatusReport;
+import dev.catamaran.server.stack.legacy.LegacyStack;
 import dev.catamaran.server.transition.TransitionGroup;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -72,6 +74,8 @@ public final class OpsController {
     private final ProofDesk proofs;
     private final MovePlans plans;
     private final ClientDirectory clients;
+    private final LegacyStack legacy;
+    private final boolean logins;
 
     OpsController(
             StatusReport report,
@@ -82,7 +86,11 @@ public final class OpsController {
             HealthChecks checks,
             ProofDesk proofs,
             MovePlans plans,
-            ClientDirectory clients) {
+            ClientDirectory clients,
+            LegacyStack legacy,
+            Authenticator authenticator) {
+        this.legacy = legacy;
+        this.logins = authenticator.settings().enabled();
         this.clients = clients;
         this.proofs = requireNonNull(proofs, "proofs is null");
         this.plans = requireNonNull(plans, "plans is null");
@@ -116,6 +124,7 @@ public final class OpsController {
         JsonNode copies = decidersPart.remove(COPIES);
         ObjectNode node = report.json(decidersPart);
         node.set(COPIES, copies);
+        node.put("logins", logins);
         node.put("identity", preflight.identity().name().toLowerCase(Locale.ROOT));
         node.set("healthChecks", HealthJson.of(checks.status()));
         node.putObject("clients").set("byVersion", JSON.valueToTree(clients.countByVersion()));
@@ -158,6 +167,23 @@ public final class OpsController {
 
     @GetMapping("/explain")
     CompletableFuture<ResponseEntity<String>> explain() {
+        Optional<String> snapshotFrom = legacy.awaitsSnapshotFrom();
+        if (snapshotFrom.isPresent()) {
+            String evidence =
+                    "the Nacos server "
+                            + snapshotFrom.get()
+                            + " leads, but "
+                            + LegacyStack.SNAPSHOT_REASON;
+            return CompletableFuture.completedFuture(
+                    json(
+                            new OpsAnswer(
+                                    OpsAnswer.OK,
+                                    Reasons.one(
+                                                    "awaits-snapshot",
+                                                    evidence,
+                                                    LegacyStack.SNAPSHOT_REMEDY)
+                                            .toString())));
+        }
         if (!report.phaseKnown()) {
             return CompletableFuture.completedFuture(json(report.phaseUnknown(OpsAnswer.OK)));
         }

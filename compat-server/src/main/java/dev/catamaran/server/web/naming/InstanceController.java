@@ -28,6 +28,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -48,8 +49,10 @@ public final class InstanceController {
 
     private final NamingService naming;
     private final UdpPush udp;
+    private final LongHold hold;
 
-    InstanceController(NamingService naming, UdpPush udp) {
+    InstanceController(NamingService naming, UdpPush udp, LongHold hold) {
+        this.hold = hold;
         this.naming = naming;
         this.udp = udp;
     }
@@ -61,7 +64,8 @@ public final class InstanceController {
     @PostMapping({V1, V2})
     void register(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
-        answer(request, response, naming.register(params.instance(isEphemeral(params))));
+        InstanceRecord instance = params.instance(isEphemeral(params));
+        answer(request, response, instance.ephemeral(), () -> naming.register(instance));
     }
 
     @PutMapping({V1, V2})
@@ -81,20 +85,26 @@ public final class InstanceController {
             throw BadRequest.illegal(
                     ErrorCode.INSTANCE_ERROR, "instance not exist: " + key.address());
         }
-        answer(request, response, naming.update(instance));
+        answer(request, response, instance.ephemeral(), () -> naming.update(instance));
     }
 
     @DeleteMapping({V1, V2})
     void deregister(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
-        answer(request, response, naming.deregister(params.instanceKey(), isEphemeral(params)));
+        InstanceKey key = params.instanceKey();
+        boolean ephemeral = isEphemeral(params);
+        answer(request, response, ephemeral, () -> naming.deregister(key, ephemeral));
     }
 
-    private static void answer(
+    private void answer(
             HttpServletRequest request,
             HttpServletResponse response,
-            CompletableFuture<WriteResult> write) {
-        AsyncResponse.send(request, response, write.thenApply(Api.of(request)::written));
+            boolean ephemeral,
+            Supplier<CompletableFuture<WriteResult>> write) {
+        AsyncResponse.send(
+                request,
+                response,
+                hold.execute(request, ephemeral, write).thenApply(Api.of(request)::written));
     }
 
     @PutMapping({V1 + "/beat", V2 + "/beat"})

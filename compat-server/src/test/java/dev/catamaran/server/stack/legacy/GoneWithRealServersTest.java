@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -92,6 +93,7 @@ class GoneWithRealServersTest {
         write("10.0.0.2");
         assertThat(group.list()).as("with what was there before").hasSize(2);
         assertThat(group.datums.get(LIST).timestamp()).isZero();
+        assertThat(stack.awaitsSnapshotFrom()).isEmpty();
 
         group.put(LIST, InstancesJson.encode(List.of(instance("10.0.0.3"))));
         awaitShown("10.0.0.3");
@@ -114,6 +116,25 @@ class GoneWithRealServersTest {
         awaitShown("10.0.0.3", "10.0.0.4", "10.0.0.6");
         assertThat(stack.hasLeft()).as("all members are ours").isFalse();
         assertThat(group.list()).hasSize(2);
+    }
+
+    @Test
+    void aMemberWithoutRecordsSaysWhoseSnapshotItAwaits() {
+        neighbour = LegacyNeighbour.SWITCHED;
+        group.put(LIST, InstancesJson.encode(List.of(instance("10.0.0.3"))));
+        await().atMost(SOON)
+                .until(
+                        () -> {
+                            keeper.look();
+                            return stack.awaitsSnapshotFrom();
+                        },
+                        Optional.of(REAL)::equals);
+
+        group.whole = true;
+        keeper.look();
+
+        awaitShown("10.0.0.3");
+        assertThat(stack.awaitsSnapshotFrom()).isEmpty();
     }
 
     @Test
@@ -196,6 +217,7 @@ class GoneWithRealServersTest {
 
     private void awaitShown(String... ips) {
         await().atMost(SOON)
+                .ignoreException(NoSuchElementException.class)
                 .untilAsserted(
                         () ->
                                 assertThat(stack.table().entry(ORDERS).orElseThrow().instances())
@@ -221,6 +243,7 @@ class GoneWithRealServersTest {
         private final Set<String> removed = new HashSet<>();
         private final Queue<CompletableFuture<Void>> delays = new ConcurrentLinkedQueue<>();
         private volatile boolean leads = true;
+        private volatile boolean whole;
         private volatile Runnable listener = () -> {};
 
         synchronized void put(String key, String value) {
@@ -241,7 +264,7 @@ class GoneWithRealServersTest {
 
         @Override
         public synchronized CompletableFuture<Copy> read(Duration timeout) {
-            Copy copy = new Copy(datums, removed, false);
+            Copy copy = new Copy(datums, removed, whole);
             if (!delays.isEmpty()) {
                 return delays.remove().thenApply(over -> copy);
             }
