@@ -218,7 +218,13 @@ public final class NacosClient implements AutoCloseable {
 
     /** Registers an ephemeral instance, which this client keeps alive until it is closed. */
     public void registerEphemeral(String service, String ip, int port) throws IOException {
-        change("registerInstance", service, instance(ip, port, new HashMap<>(), true));
+        registerEphemeral(service, ip, port, Map.of());
+    }
+
+    /** The same with metadata. */
+    public void registerEphemeral(String service, String ip, int port, Map<String, String> metadata)
+            throws IOException {
+        change("registerInstance", service, instance(ip, port, new HashMap<>(metadata), true));
     }
 
     public void deregisterEphemeral(String service, String ip, int port) throws IOException {

@@ -135,7 +135,7 @@ final class Operator implements AutoCloseable {
         }
     }
 
-    private static boolean awaitsRetry() throws IOException {
+    static boolean awaitsRetry() throws IOException {
         String signal = System.getProperty(RETRY, "");
         if (signal.isEmpty()) {
             return false;

@@ -1,0 +1,136 @@
+package dev.catamaran.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The command line of the release archive, run by the operator of {@link Hosts}. */
+final class HostsDriver {
+
+    static final String FILE = "upgrade.yaml";
+
+    private static final String SOAK = "1m";
+    private static final Duration LIMIT = Duration.ofMinutes(60);
+
+    /** What a test does again and again while a command runs. */
+    interface Watcher {
+        void look(Tool running) throws IOException;
+    }
+
+    private final Hosts hosts;
+    private final Path release;
+    private final Path folder;
+    private final Map<String, String> environment;
+    private final Consumer<String> notes;
+    private int commands;
+
+    HostsDriver(Hosts hosts, Path runFolder, boolean logins, Consumer<String> notes)
+            throws IOException {
+        this.hosts = hosts;
+        this.release = Files.createDirectories(runFolder.resolve("release"));
+        this.folder = Files.createDirectories(runFolder.resolve("driver"));
+        this.notes = notes;
+        this.environment =
+                logins
+                        ? Map.of(
+                                "CATAMARAN_FROM_USER", Hosts.ADMIN,
+                                "CATAMARAN_FROM_PASSWORD", Logins.PASSWORD)
+                        : Map.of();
+        unpack();
+    }
+
+    private void unpack() throws IOException {
+        String archive = HostsSupplies.release().toString();
+        Hosts.execute(
+                new ProcessBuilder("tar", "-xzf", archive, "--strip-components=1")
+                        .directory(release.toFile()));
+    }
+
+    /** The working directory, with the file, the journal, the jobs and all output. */
+    Path folder() {
+        return folder;
+    }
+
+    /** Writes the file with {@code upgrade init}, and shortens its soak. */
+    void init(Path nacos2) throws IOException {
+        expect(
+                0,
+                "upgrade",
+                "init",
+                "--member=" + Hosts.SERVERS.get(0),
+                "--ssh=operator",
+                "--ssh-config=" + hosts.sshConfig(),
+                "--nacos2=" + nacos2);
+        set("soak", SOAK);
+        String settle = System.getProperty("catamaran.it.settle", "");
+        if (!settle.isEmpty()) {
+            set("settle", settle);
+        }
+    }
+
+    private void set(String key, String value) throws IOException {
+        Path file = folder.resolve(FILE);
+        List<String> lines = new ArrayList<>(Files.readAllLines(file));
+        lines.removeIf(line -> line.startsWith(key + ":"));
+        lines.add(key + ": " + value);
+        Files.write(file, lines);
+    }
+
+    Tool expect(int exitCode, String... arguments) throws IOException {
+        return expect(exitCode, running -> {}, arguments);
+    }
+
+    /** Runs a command that must end with this exit code, because the test cannot go on else. */
+    Tool expect(int exitCode, Watcher watcher, String... arguments) throws IOException {
+        Tool ended = run(Map.of(), watcher, arguments);
+        while (ended.awaitExit() != exitCode && Operator.awaitsRetry()) {
+            unpack();
+            ended = run(Map.of(), watcher, arguments);
+        }
+        assertThat(ended.awaitExit()).as("exit code; see %s", ended.err()).isEqualTo(exitCode);
+        return ended;
+    }
+
+    /** Runs a command to its end, with further variables. */
+    Tool run(Map<String, String> variables, Watcher watcher, String... arguments)
+            throws IOException {
+        List<String> command = new ArrayList<>(List.of(release + "/bin/catamaran"));
+        command.addAll(List.of(arguments));
+        String name = "%02d-%s".formatted(++commands, arguments[0]);
+        Path out = folder.resolve(name + ".out");
+        Path err = folder.resolve(name + ".err");
+        ProcessBuilder builder =
+                hosts.asOperator(command)
+                        .directory(folder.toFile())
+                        .redirectOutput(out.toFile())
+                        .redirectError(err.toFile());
+        builder.environment().put("XDG_DATA_HOME", folder.toString());
+        builder.environment().putAll(environment);
+        builder.environment().putAll(variables);
+        notes.accept("catamaran " + String.join(" ", arguments) + " 2>" + err.getFileName());
+        try (Tool tool = new Tool(builder.start(), out, err)) {
+            tool.process().getOutputStream().close();
+            await(name)
+                    .atMost(LIMIT)
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(
+                            () -> {
+                                boolean ended = !tool.process().isAlive();
+                                watcher.look(tool);
+                                return ended;
+                            });
+            System.out.println(tool.text());
+            notes.accept("exit code " + tool.awaitExit());
+            return tool;
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.catamaran.it.upgrade;
+
+import static dev.catamaran.it.upgrade.Observation.time;
+import static java.util.stream.Collectors.toSet;
+
+import dev.catamaran.it.upgrade.Observation.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The figures of a run on {@link Hosts}, computed from its observations alone. */
+record HostsFigures(List<Observation> observations) {
+
+    private static final int EXAMPLES = 8;
+
+    List<Observation> all(Kind kind) {
+        return where(one -> one.kind() == kind);
+    }
+
+    List<Observation> failed(Kind kind) {
+        return where(one -> one.kind() == kind && !one.ok());
+    }
+
+    List<Observation> where(Predicate<Observation> condition) {
+        return observations.stream().filter(condition).toList();
+    }
+
+    /** The acknowledged writes that some audit found missing at some server. */
+    List<Observation> lostWrites() {
+        Set<String> lost = all(Kind.LOST_WRITE).stream().map(Observation::subject).collect(toSet());
+        return where(one -> one.kind() == Kind.PERSISTENT_WRITE && lost.contains(one.subject()));
+    }
+
+    /** The lists of members that lacked a live instance. */
+    List<Observation> incompleteAtMembers() {
+        return where(one -> one.isListingOfMember() && !one.problems().isEmpty());
+    }
+
+    double instanceSecondsMissing() {
+        return failed(Kind.CONSUMER_SAMPLE).stream()
+                        .mapToLong(one -> (one.to() - one.from()) * one.problems().size())
+                        .sum()
+                / 1000.0;
+    }
+
+    double instanceSecondsMissingPer100() {
+        return instanceSecondsMissing() * 100 / HostsApplications.STEADY_INSTANCES;
+    }
+
+    /** From the start of a failed persistent write until one is acknowledged, or the run ends. */
+    double longestWriteOutageSeconds() {
+        long longest = 0;
+        long since = Recording.NEVER;
+        for (Observation write : all(Kind.PERSISTENT_WRITE)) {
+            if (!write.ok()) {
+                since = Math.min(since, write.from());
+            }
+            longest = Math.max(longest, write.to() - since);
+            if (write.ok()) {
+                since = Recording.NEVER;
+            }
+        }
+        return longest / 1000.0;
+    }
+
+    List<String> summary() {
+        List<Observation> writes = all(Kind.PERSISTENT_WRITE);
+        List<Observation> incompleteAtNacos =
+                where(
+                        one ->
+                                one.kind() == Kind.LISTING
+                                        && !one.isListingOfMember()
+                                        && !one.problems().isEmpty());
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "acknowledged persistent writes lost: %d of %d, in %d audits"
+                        .formatted(
+                                lostWrites().size(),
+                                writes.stream().filter(Observation::ok).count(),
+                                all(Kind.CONFIG_DELIVERY).size()));
+        lostWrites().forEach(write -> lines.add("    " + describeLoss(write)));
+        addFailures(lines, "persistent writes failed", Kind.PERSISTENT_WRITE);
+        lines.add(format("longest run of failing writes: %.1f s", longestWriteOutageSeconds()));
+        lines.add(
+                "slowest persistent write: %d ms"
+                        .formatted(
+                                writes.stream().mapToLong(w -> w.to() - w.from()).max().orElse(0)));
+        lines.add(
+                "polls of members that lacked a live instance: %d of %d"
+                        .formatted(
+                                incompleteAtMembers().size(),
+                                where(Observation::isListingOfMember).size()));
+        addExamples(lines, incompleteAtMembers());
+        lines.add("polls of Nacos that lacked a live instance: " + incompleteAtNacos.size());
+        addExamples(lines, incompleteAtNacos);
+        int mostMissing =
+                failed(Kind.CONSUMER_SAMPLE).stream()
+                        .mapToInt(one -> one.problems().size())
+                        .max()
+                        .orElse(0);
+        lines.add(
+                format(
+                        "consumer: %.1f instance-seconds missing, %.1f per 100 steady instances;"
+                                + " saw at least %d of %d",
+                        instanceSecondsMissing(),
+                        instanceSecondsMissingPer100(),
+                        HostsApplications.STEADY_INSTANCES - mostMissing,
+                        HostsApplications.STEADY_INSTANCES));
+        addExamples(lines, failed(Kind.CONSUMER_SAMPLE));
+        addFailures(lines, "config publishes failed", Kind.CONFIG_PUBLISH);
+        addFailures(lines, "audits with a stale config listener", Kind.CONFIG_DELIVERY);
+        addFailures(lines, "deployments with a failed call", Kind.DEPLOYMENT);
+        lines.add(count("probes failed", Kind.PROBE));
+        failed(Kind.PROBE).forEach(probe -> lines.add("    " + describe(probe)));
+        return lines;
+    }
+
+    private String describeLoss(Observation write) {
+        Observation audit =
+                all(Kind.LOST_WRITE).stream()
+                        .filter(one -> one.subject().equals(write.subject()))
+                        .findFirst()
+                        .orElseThrow();
+        return "%s sent %s, acknowledged %s by %s, missing %s at %s"
+                .formatted(
+                        write.subject(),
+                        time(write.from()),
+                        time(write.to()),
+                        write.server(),
+                        time(audit.to()),
+                        audit.problems());
+    }
+
+    private String count(String title, Kind kind) {
+        return "%s: %d of %d".formatted(title, failed(kind).size(), all(kind).size());
+    }
+
+    private void addFailures(List<String> lines, String title, Kind kind) {
+        lines.add(count(title, kind));
+        addExamples(lines, failed(kind));
+    }
+
+    /** Adds a few, spread evenly over the run. */
+    private static void addExamples(List<String> lines, List<Observation> all) {
+        int shown = Math.min(EXAMPLES, all.size());
+        for (int i = 0; i < shown; i++) {
+            lines.add("    " + describe(all.get(i * (all.size() - 1) / Math.max(1, shown - 1))));
+        }
+    }
+
+    private static String describe(Observation one) {
+        String line =
+                "%s %s %s (%d) %s"
+                        .formatted(
+                                time(one.from()),
+                                one.server(),
+                                one.subject(),
+                                one.problems().size(),
+                                one.problems())
+                        .replaceAll("\\s+", " ");
+        return line.substring(0, Math.min(line.length(), 260));
+    }
+
+    private static String format(String pattern, Object... values) {
+        return String.format(Locale.ROOT, pattern, values);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.catamaran.it.upgrade;
+
+import dev.catamaran.it.server.SuppliedNacos;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+
+/** The archives and programs that a run on {@link Hosts} needs, as system properties name them. */
+record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
+
+    private static final String MYSQL = "catamaran.it.mysql";
+    private static final List<String> PROGRAMS =
+            List.of("debootstrap", "systemd-nspawn", "nsenter", "ip", "nft", "ssh", "curl");
+
+    /** Aborts the test if something is not supplied, and fails it if a supplied path is wrong. */
+    static HostsSupplies require(String version) throws IOException {
+        assume(System.getProperty("user.name").equals("root"), "the hosts need root");
+        for (String program : PROGRAMS) {
+            assume(
+                    Stream.of(System.getenv("PATH").split(":", -1))
+                            .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
+                    program + " is not on the PATH");
+        }
+        String mysql = System.getenv().getOrDefault("TEST_MYSQL_HOME", "");
+        return new HostsSupplies(
+                archive(1, "-" + version + ".tar.gz"),
+                path(SuppliedNacos.property(1) + "-java", ""),
+                archive(2, ".tar.gz"),
+                path(MYSQL, mysql));
+    }
+
+    /** The release archive that the build has packed. */
+    static Path release() throws IOException {
+        try (Stream<Path> files = Files.list(root().resolve("target"))) {
+            return files.filter(file -> file.toString().matches(".*/catamaran-[^/]*\\.tar\\.gz"))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("no release archive; run mvn package"));
+        }
+    }
+
+    private static Path archive(int major, String ending) throws IOException {
+        String property = SuppliedNacos.property(major);
+        List<String> matching =
+                Stream.of(System.getProperty(property, "").split(",", -1))
+                        .filter(path -> path.endsWith(ending))
+                        .toList();
+        assume(!matching.isEmpty(), "-D" + property + " names no nacos-server*" + ending);
+        return existing(property, matching.get(0));
+    }
+
+    private static Path path(String property, String fallback) throws IOException {
+        String typed = System.getProperty(property, fallback);
+        assume(!typed.isBlank(), "-D" + property + " is not set");
+        return existing(property, typed);
+    }
+
+    private static Path existing(String property, String typed) throws IOException {
+        Path path =
+                typed.startsWith("~/")
+                        ? Path.of(System.getProperty("user.home"), typed.substring(2))
+                        : root().resolve(typed);
+        if (!Files.exists(path)) {
+            throw new IOException("-D" + property + ": " + path + " does not exist");
+        }
+        return path;
+    }
+
+    private static Path root() {
+        return Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath().normalize();
+    }
+
+    private static void assume(boolean holds, String otherwise) {
+        if (!holds) {
+            String why = otherwise + " (docs/how-to/test-the-whole-upgrade.md)";
+            System.err.println("NOT RUN, " + why);
+            Assumptions.abort(why);
+        }
+    }
+}

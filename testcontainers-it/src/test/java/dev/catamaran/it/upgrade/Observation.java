@@ -1,0 +1,55 @@
+package dev.catamaran.it.upgrade;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+
+/**
+ * One thing that {@link HostsApplications} did or saw. Times are epoch milliseconds.
+ *
+ * @param server the server that answered, or empty
+ * @param problems the errors of a call, or the instances that a list lacked
+ */
+record Observation(
+        Kind kind,
+        long from,
+        long to,
+        String server,
+        String subject,
+        boolean ok,
+        List<String> problems) {
+
+    enum Kind {
+        /** The subject is the instance's IP; the problems are the servers' errors, if any. */
+        PERSISTENT_WRITE,
+        /** An acknowledged persistent instance; the problems are the servers that lack it. */
+        LOST_WRITE,
+        CONFIG_PUBLISH,
+        /** Whether the listener got the last acknowledged value of the config. */
+        CONFIG_DELIVERY,
+        DEPLOYMENT,
+        /** The steady instances that the consumer lacked between two samples. */
+        CONSUMER_SAMPLE,
+        /** The live instances that a server lacked; the subject is its phase, or {@link #NACOS}. */
+        LISTING,
+        /** The subject is {@code STAGE: NAME}. */
+        PROBE,
+        /** The request of the test that is the subject has been carried out. */
+        DONE
+    }
+
+    static final String NACOS = "Nacos";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+
+    boolean isListingOfMember() {
+        return kind == Kind.LISTING && !subject.equals(NACOS);
+    }
+
+    /** In UTC, as in the logs of the hosts. */
+    static String time(long epochMillis) {
+        return TIME.format(Instant.ofEpochMilli(epochMillis));
+    }
+}
