@@ -2,6 +2,8 @@ package dev.catamaran.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.registry.settings.JavaCommand;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.server.auth.AuthSettings;
 import dev.catamaran.server.auth.Tokens;
 import dev.catamaran.server.settings.SettingsReader.Reading;
@@ -110,6 +112,47 @@ class NacosSettingsTest {
         assertThat(settings.login())
                 .isEqualTo(new AuthSettings(true, List.of(Tokens.SECRET), false, Optional.empty()));
         assertThat(settings.toString()).doesNotContain(Tokens.SECRET);
+    }
+
+    @Test
+    void aSavedReadingReplacesTheHomesSettingsButNotCatamaransOwn() throws IOException {
+        List<String> command =
+                List.of(
+                        "java",
+                        "-Dnacos.core.auth.enabled=true",
+                        "-Dnacos.core.auth.default.token.secret.key=" + Tokens.SECRET,
+                        "-Dserver.port=8858");
+        Path saved =
+                Files.write(
+                        home.resolve("saved.json"),
+                        ProcessSettings.of(
+                                        "1.4.1",
+                                        List.of(),
+                                        JavaCommand.parse(command, Map.of()),
+                                        Map.of())
+                                .toJson());
+
+        ServerSettings settings =
+                usable(
+                        "nacos.core.auth.enabled=false;catamaran.address=127.0.0.2:8868;"
+                                + "catamaran.config.upstream=http://127.0.0.1:1",
+                        Map.of(ProcessSettings.VARIABLE, saved.toString()));
+
+        assertThat(settings.login().enabled()).isTrue();
+        assertThat(settings.self()).isEqualTo("127.0.0.2:8868");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CATAMARAN_SETTINGS, missing.json, CATAMARAN_SETTINGS names missing.json",
+        "JAVA_OPT, -Dnacos.core.auth.enabled=true, JAVA_OPT turns them on"
+    })
+    void loginsThatMayBeOnAreNotTakenForOff(String variable, String value, String problem)
+            throws IOException {
+        assertThat(((Reading.Unusable) read("", Map.of(variable, value))).problems())
+                .singleElement()
+                .asString()
+                .contains(problem);
     }
 
     @Test

@@ -108,7 +108,7 @@ final class CarriedSettings {
     /** Keys that Spring resolves, so that a {@code -D} option can move into the file. */
     private static final Pattern SPRING_KEY =
             Pattern.compile(
-                    "(nacos(?!\\.(watch-file|persist)\\.)|server|spring|db|management|logging|address)\\..*");
+                    "(nacos(?!\\.watch-file\\.)|server|spring|db|management|logging|address)\\..*");
 
     private static final Pattern SETTING_VARIABLE =
             Pattern.compile(
@@ -205,7 +205,7 @@ final class CarriedSettings {
             return Setting.unnecessary(
                     key.contains(".") ? key : "(a line without a key)", source, "it has no value");
         }
-        if (loss.isPresent() && !key.matches("nacos\\.(naming|istio)\\..*")) {
+        if (loss.isPresent() && !key.matches("(nacos\\.(naming|istio)|management)\\..*")) {
             return Setting.lost(key, source, loss.get());
         }
         Setting carried = carry(key, source, value.orElse(""));
@@ -223,6 +223,10 @@ final class CarriedSettings {
         }
         if (key.equals("nacos.istio.mcp.server.enabled") && on) {
             return Optional.of("members do not feed Istio; only Nacos 2.x gets this key");
+        }
+        if (key.equals("management.server.port")) {
+            return Optional.of(
+                    "members serve metrics on the HTTP port; only Nacos 2.x gets this key");
         }
         if (key.equals("nacos.functionMode")) {
             return Optional.of("the next servers serve both naming and configuration");

@@ -37,6 +37,9 @@ final class CompanionSettings {
     static final String IDENTITY_VALUE = AUTH + "server.identity.value";
     private static final int MIN_KEY_BYTES = 32;
 
+    private static final Pattern ESSENTIAL =
+            Pattern.compile("(db\\.pool|nacos\\.config|nacos\\.core\\.auth\\.(ldap|caching))\\..*");
+
     /** Keys of naming, of the cluster, and of ports and files that the node's own server holds. */
     private static final Pattern NOT_FOR_COMPANION =
             Pattern.compile(
@@ -76,7 +79,10 @@ final class CompanionSettings {
                         database.process().map(process -> process.environment()).orElse(Map.of()));
         for (Runnable part :
                 List.<Runnable>of(
-                        this::copyContextPath, () -> copyDatabase(database), this::copyLogin)) {
+                        this::requireEssentials,
+                        this::copyContextPath,
+                        () -> copyDatabase(database),
+                        this::copyLogin)) {
             try {
                 part.run();
             } catch (NacosProperties.UnresolvedException unresolved) {
@@ -137,6 +143,11 @@ final class CompanionSettings {
         all.putAll(carried.properties());
         all.putAll(settings);
         return all;
+    }
+
+    /** Throws if a key that must never be dropped has a placeholder without a value. */
+    private void requireEssentials() {
+        member.keys().stream().filter(ESSENTIAL.asMatchPredicate()).forEach(member::get);
     }
 
     private void copyContextPath() {

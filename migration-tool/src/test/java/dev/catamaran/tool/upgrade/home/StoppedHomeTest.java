@@ -163,5 +163,29 @@ class StoppedHomeTest {
         assertThat(folder.resolve("n2/conf/application.properties.dist"))
                 .content()
                 .doesNotContain("db.");
+
+        write("n2/data/written-by-nacos2", "");
+        for (int i = 0; i < 2; i++) {
+            home("node").backFromNacos2(folder.resolve("n2"));
+        }
+
+        assertThat(folder.resolve("node/data/written-by-nacos2")).exists();
+        assertThat(folder.resolve("n2/data")).doesNotExist();
+        home("node").forNacos2(folder.resolve("n2"), ADDRESS, Map.of());
+        assertThat(folder.resolve("n2/data/upgrade.state")).exists();
+    }
+
+    @Test
+    void dataBehindALinkComesBackAndTwoCopiesAreRefused() throws Exception {
+        write("node/data/upgrade.state", "catamaran.phase=FINALIZED");
+        Path nacos = Files.createDirectory(folder.resolve("n2"));
+        Files.createSymbolicLink(nacos.resolve("data"), folder.resolve("node/data"));
+
+        home("node").backFromNacos2(nacos);
+
+        assertThat(nacos).isEmptyDirectory();
+        assertThat(folder.resolve("node/data/upgrade.state")).exists();
+        write("n2/data/upgrade.state", "catamaran.phase=FINALIZED");
+        assertThatThrownBy(() -> home("node").backFromNacos2(nacos)).hasMessageContaining("both");
     }
 }

@@ -1,0 +1,274 @@
+package dev.catamaran.tool.companion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.catamaran.registry.settings.DerivedIdentity;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** From the {@code /proc} folder of a 1.x server to its report and the next servers' settings. */
+class SettingsReportTest {
+
+    private static final Member ADDRESS = Member.parse("127.0.0.1:8848").orElseThrow();
+    private static final String SECRET = "hidden0123456789012345678901234567890123456789ab";
+    private static final String LOGINS = "-Dnacos.core.auth.enabled=true";
+    private static final String FILE =
+            """
+            db.url.0=jdbc:mysql://127.0.0.1:1/nacos
+            db.user=nacos
+            db.password=hidden
+            server.tomcat.basedir=
+            server.tomcat.max-http-post-size=10MB
+            management.endpoints.web.exposure.include=*
+            nacos.naming.empty-service.auto-clean=true
+            nacos.istio.mcp.server.enabled=false
+            nacos.core.auth.system.type=nacos
+            nacos.core.auth.enabled=false
+            nacos.core.auth.enable.userAgentAuthWhite=true
+            nacos.core.auth.server.identity.key=
+            nacos.core.auth.default.token.secret.key=%s
+            """
+                    .formatted(SECRET);
+
+    @TempDir Path folder;
+
+    private Instant started = Instant.MAX.minusSeconds(60);
+
+    @Test
+    void nacos2GetsWhatTheProcessHad() throws Exception {
+        ProcessSettings process =
+                process(
+                        "maxContent=5\nnacos.core.member.lookup.type=address-server\n",
+                        LOGINS + " -Xmx600m -Duser.timezone=GMT+8 -Ddb.password=hidden2",
+                        "TZ=Asia/Shanghai\0SERVER_TOMCAT_MAX_THREADS=9");
+        Path saved = Files.write(folder.resolve("saved.json"), process.toJson());
+        Path nacos = CompanionFiles.distribution(folder, "2.3.2");
+
+        List<String> notes =
+                SuccessorSettings.write(
+                        nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()));
+
+        assertThat(notes).containsExactly("logins: on");
+        assertThat(DatabaseSettings.entries(nacos.resolve("conf/application.properties")))
+                .containsEntry("nacos.core.auth.enabled", "true")
+                .containsEntry("nacos.core.auth.enable.userAgentAuthWhite", "false")
+                .containsEntry(
+                        "nacos.core.auth.server.identity.value",
+                        DerivedIdentity.value(Base64.getDecoder().decode(SECRET)))
+                .containsEntry("db.password.0", "hidden2")
+                .containsEntry("server.tomcat.max-http-form-post-size", "10MB")
+                .containsEntry("server.tomcat.threads.max", "9")
+                .containsEntry("server.tomcat.accesslog.enabled", "false")
+                .containsEntry("management.endpoints.web.exposure.include", "*")
+                .containsEntry("maxContent", "5")
+                .containsEntry("nacos.core.member.lookup.type", "address-server")
+                .containsEntry("nacos.core.param.check.enabled", "false");
+        assertThat(nacos.resolve("conf/catamaran.env"))
+                .content()
+                .contains(
+                        "CUSTOM_NACOS_MEMORY='-Xmx600m'",
+                        "_JAVA_OPTIONS='-Xms600m -Xmn300m -Xmx600m'",
+                        "TZ='Asia/Shanghai'",
+                        "--add-opens=java.base/java.util=ALL-UNNAMED",
+                        "-Duser.timezone=GMT+8")
+                .doesNotContain("hidden");
+        assertThat(report(process).findings()).isEmpty();
+        assertThat(report(process).heapMb()).isEqualTo(600);
+    }
+
+    @Test
+    void theCompanionTakesNeitherTheClusterNorThePortsOfItsNeighbour() throws Exception {
+        ProcessSettings process =
+                process(
+                        "nacos.core.member.lookup.type=address-server\nmanagement.server.port=1",
+                        "",
+                        "");
+
+        assertThat(
+                        new CompanionSettings(DatabaseSettings.of(process), "home")
+                                .forCompanion(Map.of()))
+                .containsEntry("nacos.core.member.lookup.type", "file")
+                .doesNotContainKey("management.server.port");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nacos.naming.expireInstance=false, '', nacos.naming.expireInstance",
+        "nacos.istio.mcp.server.enabled=true, '', nacos.istio.mcp.server.enabled",
+        "management.server.port=9000, '', management.server.port",
+        "other=${NOT_SET}, '', other",
+        "'', -javaagent:/a.jar=key=hidden, -javaagent:/a.jar",
+        "'', -Djavax.net.ssl.trustStorePassword=hidden, javax.net.ssl.trustStorePassword",
+        "db.password＝hidden, -XX:+UseG1GC, ",
+        "hidden, '', "
+    })
+    void onlyAChangeOfBehaviourNeedsAcceptAndNoValueIsShown(String line, String flag, String key)
+            throws Exception {
+        SettingsReport report = report(process(line, flag, ""));
+
+        assertThat(report.settings())
+                .filteredOn(Setting::needsAccept)
+                .map(Setting::key)
+                .isEqualTo(key == null ? List.of() : List.of(key));
+        assertThat(report.toString()).doesNotContain("hidden");
+    }
+
+    @Test
+    void pluginsAndAChangedLogConfigurationAreListed() throws Exception {
+        ProcessSettings process = process("", "", "");
+        Files.createFile(Files.createDirectories(home().resolve("plugins/cmdb")).resolve("a.jar"));
+        Files.writeString(home().resolve("conf/nacos-logback.xml"), "<configuration/>");
+
+        assertThat(report(process).settings())
+                .filteredOn(Setting::needsAccept)
+                .map(Setting::key)
+                .containsExactly("plugins/cmdb/a.jar", "conf/nacos-logback.xml");
+    }
+
+    @Test
+    void allFindingsComeAtOnce() throws Exception {
+        ProcessSettings process =
+                process(
+                        """
+                        server.ssl.enabled=true
+                        server.port=8849
+                        nacos.core.auth.system.type=oidc
+                        nacos.core.auth.ldap.password=${NOT_SET}
+                        nacos.core.auth.default.token.secret.key=short
+                        """,
+                        LOGINS + " -DembeddedStorage=true",
+                        "");
+
+        assertThat(report(process, "2.2.3").findings())
+                .map(Finding::check)
+                .containsExactlyInAnyOrder(
+                        "tls",
+                        "address",
+                        "auth-plugin",
+                        "unreadable-setting",
+                        "token-secret",
+                        "embedded-storage",
+                        "distribution");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'\"\"', '', false",
+        "derby, '', false",
+        "'\"\"', -DembeddedStorage=true, true",
+        "MySQL, -DembeddedStorage=true, false",
+        "other, -Dnacos.standalone=true, true"
+    })
+    void storageIsDecidedAsByNacos1(String platform, String flag, boolean embedded)
+            throws Exception {
+        DatabaseSettings read =
+                DatabaseSettings.of(process("spring.datasource.platform=" + platform, flag, ""));
+
+        assertThat(read.platform()).isEqualTo(embedded ? "derby" : "mysql");
+    }
+
+    @Test
+    void aFileChangedAfterTheStartIsAFindingOnlyWithLogins() throws Exception {
+        started = Instant.EPOCH;
+        SettingsReport open = report(process("", "", ""));
+
+        assertThat(open.findings()).isEmpty();
+        assertThat(open.notes()).singleElement().asString().contains("was changed");
+        assertThat(report(process("", LOGINS, "")).findings())
+                .map(Finding::check)
+                .containsExactly("changed-settings");
+    }
+
+    @Test
+    void digestsDifferOnlyInWhatDiffers() throws Exception {
+        Map<String, String> one = report(process("", LOGINS, "")).digests();
+        Map<String, String> other =
+                report(process(CompanionSettings.OLD_SECRET + "=x" + SECRET, LOGINS, "")).digests();
+
+        assertThat(other.get("token secret")).isNotEqualTo(one.get("token secret"));
+        assertThat(other.get("database")).isEqualTo(one.get("database"));
+    }
+
+    @Test
+    void anUnreadableProcessOrAnotherHomesIsRefused() throws Exception {
+        process("", "", "");
+
+        assertThatThrownBy(() -> RunningServer.read(folder, folder.resolve("proc"), started))
+                .hasMessageContaining("is not the Nacos server of");
+        Files.delete(folder.resolve("proc/environ"));
+        assertThatThrownBy(() -> RunningServer.read(home(), folder.resolve("proc"), started))
+                .hasMessageContaining("cannot be read");
+    }
+
+    @Test
+    void withoutAReadingAStartScriptWithLoginsIsRefused() throws Exception {
+        CompanionFiles.home(folder, FILE);
+        Files.writeString(
+                Files.createDirectories(home().resolve("logs")).resolve("start.out"),
+                "java " + LOGINS);
+        Path nacos = CompanionFiles.distribution(folder, "2.5.1");
+
+        assertThatThrownBy(() -> SuccessorSettings.write(nacos, home(), ADDRESS, Map.of()))
+                .hasMessageContaining("logs/start.out turns them on");
+        assertThat(nacos.resolve("conf/application.properties.dist")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zh_CN.UTF-8, C.utf8 zh_CN.utf8, zh_CN.UTF-8",
+        "zh_CN.UTF-8, C C.utf8, C.UTF-8",
+        "zh_CN.GBK, C zh_CN.GBK en_US.utf8, en_US.UTF-8",
+        "'', C POSIX, "
+    })
+    void theLocaleIsAnInstalledOneWithUtf8(String old, String installed, String chosen) {
+        assertThat(JvmSettings.utf8Locale(Map.of("LANG", old), List.of(installed.split(" "))))
+                .isEqualTo(Optional.ofNullable(chosen));
+    }
+
+    private Path home() {
+        return folder.resolve("member");
+    }
+
+    private ProcessSettings process(String more, String flags, String environ) throws Exception {
+        Path home = CompanionFiles.home(folder, FILE + more);
+        Path jar = CompanionFiles.distribution(folder, "1.4.1").resolve("target/nacos-server.jar");
+        Path proc = Files.createDirectories(folder.resolve("proc"));
+        String command =
+                ("java -server %s -Dnacos.member.list= -Dnacos.home=%s -jar %s"
+                                + " --spring.config.additional-location=file:%s/conf/"
+                                + " --server.max-http-header-size=524288 nacos.nacos")
+                        .formatted(flags, home, jar, home);
+        Files.writeString(proc.resolve("cmdline"), command.replaceAll(" +", "\0"));
+        Files.writeString(proc.resolve("environ"), environ);
+        Files.deleteIfExists(proc.resolve("cwd"));
+        Files.createSymbolicLink(proc.resolve("cwd"), folder);
+        return RunningServer.read(home, proc, started);
+    }
+
+    private SettingsReport report(ProcessSettings process) throws Exception {
+        return report(process, "2.5.1");
+    }
+
+    private SettingsReport report(ProcessSettings process, String target) throws Exception {
+        return SettingsReport.of(
+                home(),
+                DatabaseSettings.of(process),
+                Optional.of(CompanionFiles.distribution(folder, target)),
+                Optional.of(ADDRESS),
+                "salt",
+                Map.of());
+    }
+}
