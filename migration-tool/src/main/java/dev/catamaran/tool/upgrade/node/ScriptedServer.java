@@ -26,10 +26,14 @@ final class ScriptedServer implements AutoCloseable {
             bash bin/startup.sh </dev/null &
             group=$!
             set +m
-            alive() { kill -0 -- -$group 2>/dev/null; }
+            alive() {
+              kill -0 -- -$group 2>/dev/null || return
+              # where nothing reaps orphans, an ended server stays as a zombie
+              [ ! -e /proc/self/stat ] || grep -qs ") [^Z] [0-9]* $group " /proc/[0-9]*/stat
+            }
             stop() {
               kill -KILL -- -$group 2>/dev/null
-              for _ in {1..50}; do alive && sleep 0.1; done
+              for _ in {1..50}; do alive || break; sleep 0.1; done
             }
             trap stop EXIT
             while alive; do read -r -t 1; [ $? -gt 128 ] || break; done

@@ -109,7 +109,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
 
     private static boolean isReady(ServerAddress address) {
         try (LiveServer server =
-                new LiveServer(address, Credentials.NONE, Duration.ZERO, Duration.ofSeconds(5))) {
+                new LiveServer(address, Credentials.NONE, SERVE_LIMIT, Duration.ofSeconds(5))) {
             return server.probe(ServerCall.of("GET", "/v1/console/health/readiness")).isOk();
         } catch (IOException notListening) {
             return false;
