@@ -87,6 +87,8 @@ final class ScratchCopy implements AutoCloseable {
         settings.keySet().removeIf(key -> REMOVED.stream().anyMatch(key.toString()::startsWith));
         settings.put("server.address", address.host());
         settings.put("nacos.core.member.lookup.type", "file");
+        // with a warm-up it would wait for ever for a peer to load instances from
+        settings.put("nacos.naming.data.warmup", "false");
         try (OutputStream out = Files.newOutputStream(file)) {
             settings.store(out, null);
         }

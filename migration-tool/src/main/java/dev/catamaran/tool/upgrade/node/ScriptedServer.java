@@ -22,6 +22,7 @@ final class ScriptedServer implements AutoCloseable {
             [ ! -f conf/catamaran.env ] || . conf/catamaran.env
             JAVA_OPT="$JAVA_OPT -XX:TieredStopAtLevel=1 $*"
             CUSTOM_NACOS_MEMORY="$CUSTOM_NACOS_MEMORY -Xms192m -Xmn128m"
+            [ -z "$_JAVA_OPTIONS" ] || _JAVA_OPTIONS="$_JAVA_OPTIONS -Xms192m -Xmn128m"
             set +a -m
             bash bin/startup.sh </dev/null &
             group=$!
