@@ -10,8 +10,9 @@ final class ScriptedServer implements AutoCloseable {
 
     /**
      * Runs {@code startup.sh}, which leaves the server in the background, as a process group, and
-     * kills that group when standard input ends. That also happens if this JVM is killed. Nacos's
-     * {@code shutdown.sh} is no alternative: it finds servers by name, and would stop the real one.
+     * kills that group when standard input ends. That also happens if this JVM is killed, so the
+     * script itself deletes the copy's secrets and cached configs. Nacos's {@code shutdown.sh} is
+     * no alternative: it finds servers by name, and would stop the real one.
      *
      * <p>The later JVM flags win. The small young generation keeps the server from taking memory
      * that the node's running server needs.
@@ -35,6 +36,7 @@ final class ScriptedServer implements AutoCloseable {
             stop() {
               kill -KILL -- -$group 2>/dev/null
               for _ in {1..50}; do alive || break; sleep 0.1; done
+              rm -rf ./conf ./data
             }
             trap stop EXIT
             while alive; do read -r -t 1; [ $? -gt 128 ] || break; done

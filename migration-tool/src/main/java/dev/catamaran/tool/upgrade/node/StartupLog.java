@@ -67,7 +67,11 @@ final class StartupLog {
         List<String> console = lines(CONSOLE);
         return (console.isEmpty() ? lines(SCRIPT_OUTPUT) : console)
                 .stream()
-                        .filter(line -> !line.matches("\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos is starting\\.+"))
+                        .filter(
+                                line ->
+                                        !line.matches(
+                                                "\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos is"
+                                                        + " starting\\.+"))
                         // the script echoes the JVM's command line
                         .filter(line -> !line.contains("-Dnacos.home="))
                         .toList();

@@ -1,0 +1,139 @@
+package dev.catamaran.tool.upgrade.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.rebuild.Member;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TrialStartTest {
+
+    private static final Member NODE = new Member("127.0.0.2", 8848);
+
+    @TempDir Path folder;
+
+    @Test
+    void failsAServerThatServesAnonymousReadsAndDeletesItsConfig() throws Exception {
+        AtomicReference<String> config = new AtomicReference<>("never published");
+        HttpServer open =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        open.createContext(
+                "/",
+                exchange -> {
+                    String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                    if (form.contains("content=") || exchange.getRequestMethod().equals("DELETE")) {
+                        config.set(form.replaceFirst(".*content=", ""));
+                    }
+                    String answer =
+                            form.contains("password=") ? "{\"accessToken\":\"t\"}" : config.get();
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write(answer.getBytes(UTF_8));
+                    exchange.close();
+                });
+        open.start();
+        try {
+            ServerAddress address =
+                    new ServerAddress("http://127.0.0.1:" + open.getAddress().getPort(), "/nacos");
+            TrialStart.exercise(address, Credentials.NONE, NODE);
+            assertThat(config.get()).isEmpty();
+
+            assertThatThrownBy(() -> TrialStart.exercise(address, new Credentials("a", "b"), NODE))
+                    .hasMessageContaining("anonymous read");
+            assertThat(config.get()).isEmpty();
+        } finally {
+            open.stop(0);
+        }
+    }
+
+    @Tag("full")
+    @Test
+    void namesTheCauseWithoutSecretsWhenTheServerEnds() throws Exception {
+        TrialStart.Failure failure =
+                fail(
+                        "(echo 'Caused by: java.sql.SQLException: hunter2 is wrong'"
+                                + " >logs/start.out) &");
+
+        assertThat(failure).hasMessageContaining("java.sql.SQLException: *** is wrong");
+        assertThat(failure.log()).hasSize(1).noneMatch(line -> line.contains("hunter2"));
+        assertThat(scratch().toFile().list()).containsExactly("logs");
+        assertThat(folder.resolve("nacos/target/nacos-server.jar")).exists();
+    }
+
+    @Tag("full")
+    @Test
+    void runsAloneAndStopsAServerThatHangsAfterAFailedStart() throws Exception {
+        fail(
+                """
+                nohup tail -f /dev/null & echo $! >logs/pid
+                cp conf/cluster.conf conf/application.properties logs
+                echo 'Application run failed' >logs/start.out
+                """);
+
+        Path logs = scratch().resolve("logs");
+        long pid = Long.parseLong(Files.readString(logs.resolve("pid")).strip());
+        assertThat(ProcessHandle.of(pid).flatMap(process -> process.info().command())).isEmpty();
+        assertThat(Files.readString(logs.resolve("cluster.conf"))).matches("127.0.0.1:\\d+\n");
+        assertThat(Files.readString(logs.resolve("application.properties")))
+                .contains("lookup.type=file")
+                .doesNotContain("address.server", "management.server.port");
+    }
+
+    private TrialStart.Failure fail(String startScript) throws IOException {
+        write("nacos/bin/startup.sh", startScript);
+        write("nacos/conf/application.properties", "server.port=8848");
+        write(
+                "home/conf/application.properties",
+                """
+                spring.datasource.platform=mysql
+                db.url.0=jdbc:mysql://127.0.0.1:1/nacos
+                db.user=app
+                db.password=hunter2
+                nacos.core.member.lookup.type=address-server
+                address.server.domain=127.0.0.9
+                management.server.port=8849
+                """);
+        String manifest =
+                "Manifest-Version: 1.0\nStart-Class: com.alibaba.nacos.Nacos\n"
+                        + "Implementation-Version: 2.5.1\n";
+        new JarOutputStream(
+                        Files.newOutputStream(write("nacos/target/nacos-server.jar", "")),
+                        new Manifest(new ByteArrayInputStream(manifest.getBytes(UTF_8))))
+                .close();
+        TrialStart trial =
+                new TrialStart(
+                        folder.resolve("home"),
+                        folder.resolve("nacos"),
+                        NODE,
+                        Path.of(System.getProperty("java.home")),
+                        folder.resolve("work"));
+        return catchThrowableOfType(
+                TrialStart.Failure.class,
+                () -> trial.run(Map.of("PATH", System.getenv("PATH")), () -> Credentials.NONE));
+    }
+
+    private Path scratch() {
+        return folder.resolve("work").toFile().listFiles()[0].toPath();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+}
