@@ -52,6 +52,7 @@ final class LiveRules {
             raft(node, found);
         }
         found.addAll(OwnRules.findings(nodes));
+        found.addAll(PeerRules.findings(nodes));
         found.addAll(GroupRules.findings(nodes));
         found.addAll(RecordProblems.findings(nodes));
         foretold(found);
@@ -80,6 +81,7 @@ final class LiveRules {
         nodes.stream()
                 .flatMap(node -> node.reasons().stream())
                 .flatMap(spoken -> spoken.foretold().stream())
+                .filter(said -> !said.check().equals(PeerRules.REFUSED))
                 .distinct()
                 .map(LiveRules::foretold)
                 .forEach(found::add);

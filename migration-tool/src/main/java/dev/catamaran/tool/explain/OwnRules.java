@@ -34,7 +34,8 @@ final class OwnRules {
                 found.add(outOfService(node, away.get()));
             } else if (spoken.filter(said -> said.phase().equals(UNKNOWN)).isPresent()) {
                 found.add(unknown(node));
-            } else if (spoken.flatMap(said -> said.standing().notSaved()).isEmpty()) {
+            } else if (spoken.flatMap(said -> said.standing().notSaved()).isEmpty()
+                    && spoken.flatMap(PeerRules::snapshotWait).isEmpty()) {
                 spoken.flatMap(said -> said.standing().notReady())
                         .ifPresent(stacks -> found.add(notReady(node, stacks)));
             }

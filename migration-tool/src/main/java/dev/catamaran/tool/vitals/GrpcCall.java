@@ -39,6 +39,7 @@ final class GrpcCall implements AutoCloseable {
     private static final String QUESTION = "ServerCheckRequest";
     private static final String ANSWER = "ServerCheckResponse";
     private static final String REFUSAL = "ErrorResponse";
+    private static final String PERMISSION_DENIED = "7";
 
     private static final int METADATA = 2;
     private static final int BODY = 3;
@@ -60,7 +61,8 @@ final class GrpcCall implements AutoCloseable {
     Optional<String> checkServer(String host, int port) {
         Reply reply = ask(host, port);
         // one that does not serve now says so: the way to it is open
-        boolean server = reply.body().contains(ANSWER) || reply.body().contains(REFUSAL);
+        boolean server =
+                reply.body().contains(ANSWER) || reply.body().contains(REFUSAL) || reply.denied();
         return reply.trouble().isEmpty() && !server
                 ? Optional.of("it speaks gRPC, but is no server of 2.x")
                 : reply.trouble();
@@ -71,9 +73,15 @@ final class GrpcCall implements AutoCloseable {
         return ask(host, port).trouble();
     }
 
-    private record Reply(Optional<String> trouble, String body) {
+    /**
+     * An answer, or why there is none.
+     *
+     * @param denied whether the call was refused by its source, as a Catamaran member refuses all
+     *     but other members at the servers' port
+     */
+    private record Reply(Optional<String> trouble, String body, boolean denied) {
         static Reply none(String trouble) {
-            return new Reply(Optional.of(trouble), "");
+            return new Reply(Optional.of(trouble), "", false);
         }
     }
 
@@ -107,10 +115,12 @@ final class GrpcCall implements AutoCloseable {
         if (type == null || !type.getValue().startsWith("application/grpc")) {
             return Reply.none("what answers there does not speak gRPC");
         }
+        Header status = response.getFirstHeader("grpc-status");
         byte[] body = response.getBodyBytes();
         return new Reply(
                 Optional.empty(),
-                body == null ? "" : new String(body, StandardCharsets.ISO_8859_1));
+                body == null ? "" : new String(body, StandardCharsets.ISO_8859_1),
+                status != null && status.getValue().equals(PERMISSION_DENIED));
     }
 
     private static String why(Throwable failure) {

@@ -183,6 +183,60 @@ class ExamineTest {
     }
 
     @Test
+    void aPortThatAdmitsOnlyMembersIsNotBlocked() throws Exception {
+        try (FakeServer member = legacyMember(true)) {
+            member.denyStrangers();
+
+            assertThat(examined(member)).isEmpty();
+        }
+    }
+
+    @Test
+    void namesAMemberThatRefusesItsPeersAndIsDownForThem() throws Exception {
+        try (FakeServer member = legacyMember(true);
+                FakeServer nacos = server("1.4.1")) {
+            member.with(
+                    "/catamaran/v1/preflight",
+                    """
+                    [{"check":"peer-refused","member":"%s","evidence":"no identity","advice":"set it"}]
+                    """
+                            .formatted(nacos.address()));
+            nacos.with(
+                    "/nacos/v1/core/cluster/nodes",
+                    """
+                    {"data":[{"address":"%s","state":"UP"},{"address":"%s","state":"DOWN"}]}
+                    """
+                            .formatted(nacos.address(), member.address()));
+
+            Explain.Answer answer = Explain.live(at(nacos), ClusterAccess.ANONYMOUS);
+
+            assertThat(ids(answer)).containsExactly("peer-refused", "member-seen-down");
+            assertThat(findings(answer).findValuesAsString("node")).containsOnly(member.address());
+            assertThat(answer.text()).contains(nacos.address() + ": no identity", "set it");
+        }
+    }
+
+    @Test
+    void namesAMemberThatWaitsForASnapshot() throws Exception {
+        try (FakeServer member = legacyMember(false)) {
+            member.with(
+                    "/catamaran/v1/explain",
+                    "[{\"rule\":\"awaits-snapshot\",\"evidence\":\"empty\",\"change\":\"ask\"}]");
+
+            assertThat(ids(Explain.live(at(member), ClusterAccess.ANONYMOUS)))
+                    .containsExactly("awaits-snapshot");
+        }
+    }
+
+    private static FakeServer legacyMember(boolean ready) throws Exception {
+        return new FakeServer()
+                .with(
+                        "/catamaran/v1/status",
+                        "{\"phase\":\"LEGACY\",\"epoch\":0,\"ready\":%s,\"members\":[]}"
+                                .formatted(ready));
+    }
+
+    @Test
     void namesAMemberOfOursThatServesNobodyAndSaysWhy() throws Exception {
         try (FakeServer member = new FakeServer()) {
             member.with(

@@ -116,7 +116,9 @@ public final class FakeServer implements AutoCloseable {
                             && question.contains("\u001a\u0012ServerCheckRequest")
                             && question.charAt(4) == question.length() - 5;
             AsyncResponseBuilder answer = AsyncResponseBuilder.create(200);
-            if (known) {
+            if (known && type.get().isEmpty()) {
+                answer.addHeader("content-type", "application/grpc").addHeader("grpc-status", "7");
+            } else if (known) {
                 answer.setEntity(
                         "\u0000…" + type.get() + "{}", ContentType.create("application/grpc"));
             } else {
@@ -135,6 +137,11 @@ public final class FakeServer implements AutoCloseable {
     public FakeServer with(String path, String text) {
         answers.put(path, text);
         return this;
+    }
+
+    /** Answers gRPC with PERMISSION_DENIED, as a member does to callers that are no members. */
+    public void denyStrangers() {
+        checkAnswer = "";
     }
 
     /** Sends away whoever connects by gRPC, as one that does not serve now. */
