@@ -124,10 +124,7 @@ final class TargetRules {
                             + " ones in it (register one of the two kinds under another name)");
         }
         Optional<String> objection =
-                checked(NAMESPACE, key.namespace())
-                        .or(() -> checked(GROUP, key.group()))
-                        .or(() -> checked(SERVICE, key.name()))
-                        .or(() -> tooLong("its metadata", entry.service().metadata()));
+                checkedService(key).or(() -> tooLong("its metadata", entry.service().metadata()));
         for (ClusterRecord cluster : entry.clusters().values()) {
             String name = cluster.key().name();
             if (!VisibleRecords.isDefault(cluster)) {
@@ -156,9 +153,7 @@ final class TargetRules {
                     "the target registers instances only in clusters named with letters, digits and"
                             + " '-' (register it in such a cluster)");
         }
-        return checked(CLUSTER, cluster)
-                .or(() -> checked(HOST, instance.key().ip()))
-                .or(() -> tooLong("its metadata", instance.metadata()))
+        return checkedInstance(cluster, instance.key().ip(), instance.metadata())
                 .or(
                         () ->
                                 override.flatMap(
@@ -178,6 +173,18 @@ final class TargetRules {
                                 + weight
                                 + " (register it with a weight of 0, or of 0.01 to 10000)")
                 : Optional.empty();
+    }
+
+    Optional<String> checkedService(ServiceKey key) {
+        return checked(NAMESPACE, key.namespace())
+                .or(() -> checked(GROUP, key.group()))
+                .or(() -> checked(SERVICE, key.name()));
+    }
+
+    Optional<String> checkedInstance(String cluster, String ip, Map<String, String> metadata) {
+        return checked(CLUSTER, cluster)
+                .or(() -> checked(HOST, ip))
+                .or(() -> tooLong("its metadata", metadata));
     }
 
     private Optional<String> checked(NameRule rule, String name) {
