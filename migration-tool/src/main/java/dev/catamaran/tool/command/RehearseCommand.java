@@ -143,7 +143,7 @@ final class RehearseCommand implements Callable<Integer> {
             return rehearse(base, launch.get());
         }
         try {
-            return withNacos.run(spec, base, launch.get(), page, json);
+            return withNacos.run(spec, base, from, launch.get(), page, json);
         } catch (RehearsalRefusal refusal) {
             return refuse(String.valueOf(refusal.getMessage()));
         }

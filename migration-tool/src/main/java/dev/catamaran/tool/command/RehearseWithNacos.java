@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ final class RehearseWithNacos {
     int run(
             CommandSpec verb,
             RegistryTable records,
+            List<Path> homes,
             LaunchSpec launch,
             @Nullable Path page,
             boolean json)
@@ -73,7 +75,8 @@ final class RehearseWithNacos {
                 new UpgradeRehearsal(
                         NacosBuild.old(Optional.ofNullable(old).orElseThrow(), oldJava(verb)),
                         NacosBuild.next(Optional.ofNullable(next).orElseThrow(), OWN_JAVA),
-                        launch);
+                        launch,
+                        homes);
         UpgradePrinter printer = new UpgradePrinter(verb, json);
         Path folder = Files.createTempDirectory("catamaran-rehearsal");
         String kept = "homes and logs are kept in " + folder;

@@ -14,13 +14,13 @@ import java.util.zip.ZipException;
 
 /**
  * The jar of an unpacked Nacos distribution. The folder may be a production installation, so its
- * settings, scripts, plugins and data are never used.
+ * scripts are never run, and its plugins and data never used.
  */
 public record NacosBuild(Path folder, MemberVersion version, Path java) {
 
     static final String JAR = "target/nacos-server.jar";
 
-    /** What the serializers of Nacos reach into; Java 8 ignores these options. */
+    /** What the serializers of Nacos 1.x reach into; Java 8 ignores these options. */
     private static final List<String> OPENED =
             List.of(
                     "io",
@@ -99,10 +99,24 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
                 .findFirst();
     }
 
-    /** The command that runs it on a home of the rehearsal. */
-    List<String> command(Path home) {
+    /** The command that runs Nacos 1.x, which may have to do without Java 8 here. */
+    List<String> oldCommand(Path home) {
         List<String> command = new ArrayList<>(List.of(java.toString()));
-        command.addAll(jvmOptions(home));
+        OPENED.forEach(name -> command.add("--add-opens=java.base/java." + name + "=ALL-UNNAMED"));
+        command.addAll(arguments(home));
+        return command;
+    }
+
+    /** The command that runs Nacos 2.x with the options and variables that for-nacos2 wrote. */
+    List<String> successorCommand(Path home) {
+        String script = "set -a; . conf/catamaran.env; exec \"$0\" $JAVA_OPT \"$@\"";
+        List<String> command = new ArrayList<>(List.of("sh", "-c", script, java.toString()));
+        command.addAll(arguments(home));
+        return command;
+    }
+
+    private List<String> arguments(Path home) {
+        List<String> command = new ArrayList<>(jvmOptions(home));
         command.addAll(
                 List.of(
                         "-Dnacos.standalone=false",
@@ -111,23 +125,20 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
                         "-Dnacos.server.ip=" + Servers.HOST,
                         "-jar",
                         folder.resolve(JAR).toString(),
+                        "--server.max-http-header-size=524288",
                         "--spring.config.additional-location=file:" + home.resolve("conf") + "/"));
         return command;
     }
 
     /** Small and quick to start, since four servers share the machine for some minutes. */
     static List<String> jvmOptions(Path userHome) {
-        List<String> options =
-                new ArrayList<>(
-                        List.of(
-                                "-Xms192m",
-                                "-Xmx1g",
-                                "-XX:+UseSerialGC",
-                                "-XX:MetaspaceSize=128m",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+IgnoreUnrecognizedVMOptions",
-                                "-Duser.home=" + userHome));
-        OPENED.forEach(name -> options.add("--add-opens=java.base/java." + name + "=ALL-UNNAMED"));
-        return options;
+        return List.of(
+                "-Xms192m",
+                "-Xmx1g",
+                "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=128m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-Duser.home=" + userHome);
     }
 }

@@ -90,7 +90,7 @@ GRANT ALL ON nacos.* TO '%s'@'%s' IDENTIFIED BY '%s';
                                 "--init-file=" + init),
                         folder);
         String url =
-                "jdbc:mysql://%s:%d/nacos?characterEncoding=utf8&useSSL=false&serverTimezone=UTC"
+                "jdbc:mysql://%s:%d/nacos?characterEncoding=utf8&useSSL=false"
                         .formatted(Servers.HOST, port);
         PrivateDatabase database = new PrivateDatabase(url, password);
         try (Connection connection = database.await(server);

@@ -19,16 +19,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.UUID;
 
 /**
  * The servers of a rehearsal, and in place of an operator's commands what stops and starts them.
@@ -75,44 +72,36 @@ record Servers(
                 commands);
     }
 
-    /** Writes the homes. No setting comes from the operator's, which name production's database. */
-    void prepare(RegistryTable records, PrivateDatabase database) throws IOException {
-        byte[] secret = new byte[48];
-        new SecureRandom().nextBytes(secret);
-        Properties settings = common();
+    /** Writes the homes, with the rehearsal's own database, ports and member list. */
+    void prepare(
+            RegistryTable records,
+            PrivateDatabase database,
+            LoopbackSettings oldSettings,
+            LoopbackSettings nextSettings)
+            throws IOException {
+        Properties settings = oldSettings.properties();
         settings.put("spring.datasource.platform", "mysql");
         settings.put("db.num", "1");
-        settings.put("db.url.0", database.url());
+        settings.put(
+                "db.url.0",
+                database.url()
+                        + oldSettings
+                                .timeZone()
+                                .map(zone -> "&serverTimezone=" + zone.getId().replace("+", "%2B"))
+                                .orElse(""));
         settings.put("db.user.0", PrivateDatabase.USER);
         settings.put("db.password.0", database.password());
-        settings.put("nacos.core.auth.enabled", "true");
-        settings.put("nacos.core.auth.enable.userAgentAuthWhite", "false");
-        settings.put("nacos.core.auth.server.identity.key", "rehearsal");
-        settings.put("nacos.core.auth.server.identity.value", UUID.randomUUID().toString());
-        settings.put(
-                "nacos.core.auth.default.token.secret.key",
-                Base64.getEncoder().encodeToString(secret));
         for (String node : nodes) {
             settings.put("server.port", Integer.toString(member(node).port()));
             settings.put("server.tomcat.basedir", home(node).toString());
             store(settings, home(node));
             Files.write(home(node).resolve("conf/cluster.conf"), nodes);
             HarmlessRecords.write(records, home(node));
-            store(common(), successor(node));
+            store(nextSettings.properties(), successor(node));
             Files.createDirectories(successor(node).resolve("target"));
             Files.createSymbolicLink(
                     successor(node).resolve(NacosBuild.JAR), next.folder().resolve(NacosBuild.JAR));
         }
-    }
-
-    private static Properties common() {
-        Properties settings = new Properties();
-        settings.put("server.address", HOST);
-        settings.put("server.servlet.contextPath", "/nacos");
-        settings.put("server.tomcat.accesslog.enabled", "false");
-        settings.put("nacos.inetutils.ip-address", HOST);
-        settings.put("nacos.core.member.lookup.type", "file");
-        return settings;
     }
 
     private static void store(Properties settings, Path home) throws IOException {
@@ -142,7 +131,7 @@ record Servers(
                 case SCHEMA -> applySchema(address);
                 case START_COMPANION -> startCompanion();
                 case START_NACOS1 ->
-                        processes.start(address, old.command(home(address)), home(address));
+                        processes.start(address, old.oldCommand(home(address)), home(address));
                 case START_CATAMARAN ->
                         processes.start(
                                 address,
@@ -159,7 +148,9 @@ record Servers(
                                 .forNacos2(successor(address), member(address), Map.of());
                 case START_NACOS2 ->
                         processes.start(
-                                address, next.command(successor(address)), successor(address));
+                                address,
+                                next.successorCommand(successor(address)),
+                                successor(address));
                 case STOP_NACOS1, STOP_CATAMARAN, STOP_NACOS2, STOP_COMPANION ->
                         processes.stop(address);
                 default -> throw new IllegalArgumentException("a rehearsal has no " + name.key());

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.rehearse.upgrade;
 
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.settings.LoginHints;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
 import dev.catamaran.tool.job.Worker;
@@ -16,8 +17,10 @@ import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -28,19 +31,33 @@ public final class UpgradeRehearsal {
     private static final int NODES = 3;
 
     /** The admin that the schema file of Nacos 1.x creates. */
-    private static final Credentials LOGIN = new Credentials("nacos", "nacos");
+    private static final Credentials ADMIN = new Credentials("nacos", "nacos");
 
     private final NacosBuild old;
     private final NacosBuild next;
     private final LaunchSpec launch;
     private final PrivateDatabase.Programs programs;
+    private final Path settingsHome;
+    private final LoopbackSettings oldSettings;
+    private final LoopbackSettings nextSettings;
 
-    /** Checks that this machine has what is needed. */
-    public UpgradeRehearsal(NacosBuild old, NacosBuild next, LaunchSpec launch)
-            throws RehearsalRefusal {
+    /**
+     * Reads the user's settings, and checks that this machine has what is needed.
+     *
+     * @param homes the first of them that has settings gives them; otherwise the old Nacos does
+     */
+    public UpgradeRehearsal(NacosBuild old, NacosBuild next, LaunchSpec launch, List<Path> homes)
+            throws IOException, RehearsalRefusal {
         this.old = old;
         this.next = next;
         this.launch = launch;
+        this.settingsHome =
+                homes.stream()
+                        .filter(home -> Files.exists(home.resolve("conf/application.properties")))
+                        .findFirst()
+                        .orElse(old.folder());
+        this.oldSettings = LoopbackSettings.read(settingsHome, System.getenv());
+        this.nextSettings = LoopbackSettings.read(next.folder(), Map.of());
         this.programs = PrivateDatabase.Programs.find(System.getenv().getOrDefault("PATH", ""));
     }
 
@@ -57,22 +74,28 @@ public final class UpgradeRehearsal {
                         .map(port -> Servers.HOST + ":" + port)
                         .toList();
         List<String> nodes = addresses.subList(0, NODES);
+        Credentials login = oldSettings.logins() ? ADMIN : Credentials.NONE;
         try (Processes processes = new Processes();
-                HttpCluster cluster = new HttpCluster("/nacos", LOGIN, "");
-                Heartbeats heartbeats = new Heartbeats(nodes, LOGIN);
+                HttpCluster cluster = new HttpCluster("/nacos", login, "");
+                Heartbeats heartbeats = new Heartbeats(nodes, login);
                 Journal journal = Journal.open(JournalPlace.file(folder.resolve("journal")))) {
             Servers servers =
                     new Servers(old, next, launch, processes, folder, nodes, addresses.get(NODES));
             log.accept(
                     "starting MariaDB and Nacos %s at %s, in %s"
                             .formatted(old.version(), nodes, folder));
+            log.accept(
+                    "with the settings of %s; logins are %s"
+                            .formatted(settingsHome, LoginHints.word(oldSettings.logins())));
             servers.prepare(
                     HarmlessRecords.of(records),
                     PrivateDatabase.start(
                             programs,
                             processes,
                             folder.resolve("database"),
-                            old.schema().orElseThrow()));
+                            old.schema().orElseThrow()),
+                    oldSettings,
+                    nextSettings);
             for (String node : nodes) {
                 servers.run(CommandName.START_NACOS1, node);
             }
