@@ -72,6 +72,8 @@ final class StartupLog {
                                         !line.matches(
                                                 "\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos is"
                                                         + " starting\\.+"))
+                        // the banner, whose lines begin with drawing characters
+                        .filter(line -> !line.matches("\\s*[,:;|'].*"))
                         // the script echoes the JVM's command line
                         .filter(line -> !line.contains("-Dnacos.home="))
                         .toList();

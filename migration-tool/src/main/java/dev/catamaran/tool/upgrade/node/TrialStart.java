@@ -25,7 +25,7 @@ import java.util.UUID;
 public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path workDir) {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(4);
-    private static final Duration SERVE_LIMIT = Duration.ofSeconds(15);
+    private static final Duration SERVE_LIMIT = Duration.ofSeconds(25);
     private static final Duration POLL = Duration.ofMillis(250);
 
     /** Supplies an admin's login; asked only if logins are on. */
@@ -123,6 +123,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
         String content = UUID.randomUUID().toString();
         try (LiveServer server = new LiveServer(address, login, SERVE_LIMIT);
                 LiveServer anonymous = new LiveServer(address, Credentials.NONE)) {
+            awaitLogin(server);
             requireOk(server.call(config("POST", dataId).with("content", content)));
             ServerReply deleted;
             try {
@@ -134,6 +135,22 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
                 deleted = server.call(config("DELETE", dataId));
             }
             requireOk(deleted);
+        }
+    }
+
+    /** With nacos.core.auth.caching.enabled, Nacos knows no user for 5 s after its start. */
+    private static void awaitLogin(LiveServer server) throws IOException, InterruptedException {
+        long deadline = Ticker.SYSTEM.nowMs() + SERVE_LIMIT.toMillis();
+        while (true) {
+            try {
+                server.token();
+                return;
+            } catch (IOException refused) {
+                if (Ticker.SYSTEM.nowMs() > deadline) {
+                    throw refused;
+                }
+            }
+            Ticker.SYSTEM.pause(POLL);
         }
     }
 

@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -32,6 +33,7 @@ class TrialStartTest {
     @Test
     void failsAServerThatServesAnonymousReadsAndDeletesItsConfig() throws Exception {
         AtomicReference<String> config = new AtomicReference<>("never published");
+        AtomicBoolean knowsUsers = new AtomicBoolean();
         HttpServer open =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         open.createContext(
@@ -42,7 +44,13 @@ class TrialStartTest {
                         config.set(form.replaceFirst(".*content=", ""));
                     }
                     String answer =
-                            form.contains("password=") ? "{\"accessToken\":\"t\"}" : config.get();
+                            form.contains("password=") && knowsUsers.get()
+                                    ? "{\"accessToken\":\"t\"}"
+                                    : config.get();
+                    // like Nacos just after its start, it fails the first login on every path
+                    if (exchange.getRequestURI().getPath().endsWith("/users/login")) {
+                        knowsUsers.set(true);
+                    }
                     exchange.sendResponseHeaders(200, 0);
                     exchange.getResponseBody().write(answer.getBytes(UTF_8));
                     exchange.close();
