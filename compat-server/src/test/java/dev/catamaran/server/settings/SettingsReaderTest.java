@@ -2,6 +2,7 @@ package dev.catamaran.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.server.member.lookup.AddressServer;
 import dev.catamaran.server.member.lookup.CachedList;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +161,29 @@ class SettingsReaderTest {
         assertThat(settings.self()).isEqualTo("127.0.0.1:8858");
         assertThat(settings.identity()).contains(new ServerSettings.Identity("who", "me"));
         assertThat(settings.toString()).doesNotContain("=me");
+    }
+
+    @Test
+    void withLoginsAndNoIdentityAMemberSendsTheDerivedOneButRequiresNone() throws IOException {
+        byte[] key = new byte[33];
+        conf(
+                "application.properties",
+                "nacos.core.auth.enabled=true\nnacos.core.auth.default.token.secret.key="
+                        + Base64.getEncoder().encodeToString(key));
+        set.put("catamaran.config.upstream", "http://127.0.0.1:8858");
+
+        assertThat(usable().identityHeaders())
+                .isEqualTo(Map.of(DerivedIdentity.KEY, DerivedIdentity.value(key)));
+        assertThat(usable().requiredIdentityHeaders()).isEmpty();
+    }
+
+    @Test
+    void aHoldThatIsSetAppliesToEveryClient() {
+        assertThat(usable().longWriteHold()).isEqualTo(Duration.ofSeconds(15));
+
+        set.put("catamaran.write.hold", "2s");
+
+        assertThat(usable().longWriteHold()).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
