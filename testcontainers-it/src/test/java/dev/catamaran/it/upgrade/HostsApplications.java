@@ -137,7 +137,8 @@ final class HostsApplications {
             consumer.subscribe(service, instances -> consumerView.put(service, instances));
         }
         listener.listen(CONFIG, value -> delivered.set(Long.parseLong(value.orElse("0"))));
-        // The servers may still be electing a leader, which is not what a run measures.
+        // The servers may still be cold or electing a leader, which is not what a run measures.
+        untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
         for (NacosClient writer : writers) {
             untilAcknowledged(() -> writer.register("first-write", "127.20.0.1", PORT, Map.of()));
         }

@@ -75,16 +75,19 @@ final class HostsRun {
                 Background background = new Background()) {
             run.startHosts(setup);
             run.processes = new HostsProcesses(hosts, run.secrets());
-            background.repeat(Duration.ofMillis(500), run.processes::sample);
-            run.startApplications(setup);
-            scenario.play(run);
+            background.repeat(Duration.ofSeconds(1), run.processes::sample);
+            try {
+                run.startApplications(setup);
+                scenario.play(run);
+            } finally {
+                // Before the hosts go down, which the applications would count as an outage.
+                if (run.applications != null) {
+                    run.applications.destroyForcibly().onExit().join();
+                }
+            }
             background.assertNoFailure();
         } catch (IOException | RuntimeException | AssertionError e) {
             run.softly.fail("the scenario ended early: " + e, e);
-        } finally {
-            if (run.applications != null) {
-                run.applications.destroyForcibly().onExit().join();
-            }
         }
         run.conclude(name);
     }
@@ -249,7 +252,7 @@ final class HostsRun {
                     found =
                             lines.filter(line -> line.contains(write.subject()))
                                     .filter(ip.asPredicate())
-                                    .map(line -> line.substring(0, Math.min(line.length(), 500)))
+                                    .map(HostsRun::shortened)
                                     .collect(Collectors.toCollection(ArrayList::new));
                 }
                 if (found.size() > 6) {
@@ -259,6 +262,13 @@ final class HostsRun {
             }
         }
         Files.write(folder.resolve("lost-writes.txt"), trace);
+    }
+
+    /** Keeps the end, where an access log has the status. */
+    private static String shortened(String line) {
+        return line.length() <= 300
+                ? line
+                : line.substring(0, 180) + " ... " + line.substring(line.length() - 100);
     }
 
     private static List<Path> filesIn(Path tree) throws IOException {

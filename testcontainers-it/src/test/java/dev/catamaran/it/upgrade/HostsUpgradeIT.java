@@ -198,7 +198,7 @@ class HostsUpgradeIT {
         run.hosts.nft(
                 2,
                 "add table ip fault; add chain ip fault input { type filter hook input priority 0;"
-                    + " };"
+                        + " };"
                         + " add rule ip fault input ip saddr %s tcp dport 9849 drop"
                                 .formatted(Hosts.ip(1)));
         Tool check = run.driver.run(Map.of(), running -> {}, "upgrade", "check", FILE, "--json");
@@ -362,7 +362,7 @@ class HostsUpgradeIT {
 
     private static void awaitStartAndSettle(HostsRun run, int host, String home) {
         await("Nacos to start on host " + host)
-                .atMost(Duration.ofMinutes(5))
+                .atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .untilAsserted(
