@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads from a Nacos server's logs why it did not start, without showing secrets. */
 final class StartupLog {
@@ -26,11 +25,11 @@ final class StartupLog {
     private final Path logs;
     private final List<String> secrets;
 
-    StartupLog(Path logs, List<String> settings, String password) {
+    StartupLog(Path logs, List<String> secrets) {
         this.logs = logs;
         // longest first, since one secret may contain another
         this.secrets =
-                Stream.concat(settings.stream(), Stream.of(password))
+                secrets.stream()
                         .filter(secret -> !secret.isBlank())
                         .sorted(Comparator.comparingInt(String::length).reversed())
                         .toList();
@@ -38,7 +37,9 @@ final class StartupLog {
 
     /** Whether the start has failed; threads may keep the JVM alive after that. */
     boolean reportsFailure() throws IOException {
-        return lines(CONSOLE).stream().anyMatch(line -> line.contains("Application run failed"));
+        return lines(CONSOLE).stream()
+                .anyMatch(
+                        line -> line.matches(".*(Application run failed|Nacos failed to start).*"));
     }
 
     /** The innermost exception. The database's own error comes first: Nacos hides it later. */

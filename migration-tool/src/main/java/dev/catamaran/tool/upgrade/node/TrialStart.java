@@ -70,7 +70,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
                         "logins are on. Give an admin's name and password on two lines of standard"
                                 + " input.");
             }
-            StartupLog log = new StartupLog(copy.logs(), copy.secrets(), login.password());
+            StartupLog log = new StartupLog(copy.logs(), copy.secrets());
             try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
                 awaitReady(server, copy.address(), log);
                 exercise(copy.address(), login, node);
