@@ -7,6 +7,7 @@ import dev.catamaran.tool.live.ServerReply;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -58,6 +59,22 @@ public final class AdminClient {
     /** The answer to a path below {@code /catamaran/v1}. */
     public <T> T get(String path, Class<T> type) throws IOException {
         return bind(send(ServerCall.atRoot(BASE + path)).json(), type);
+    }
+
+    /**
+     * Changes a setting of this member alone.
+     *
+     * @return false if the member is of a release without that route
+     */
+    public boolean post(String path, Map<String, String> body) throws IOException {
+        ServerReply reply =
+                send(
+                        ServerCall.atRoot("POST", BASE + path)
+                                .jsonBody(JSON.writeValueAsString(body)));
+        if (!reply.isOk() && !reply.isNoRoute()) {
+            throw reply.unexpected();
+        }
+        return reply.isOk();
     }
 
     /**

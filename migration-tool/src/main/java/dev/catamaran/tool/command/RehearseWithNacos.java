@@ -106,7 +106,8 @@ final class RehearseWithNacos {
         } else {
             printer.progress(kept);
         }
-        printer.ending(new UpgradeJob.Ending(ending.job(), ending.result(), report), "");
+        printer.ending(
+                new UpgradeJob.Ending(ending.job(), ending.result(), report, ending.harm()), "");
         return passed ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 

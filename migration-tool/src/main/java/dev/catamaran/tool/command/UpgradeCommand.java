@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
         versionProvider = ToolVersion.class,
         subcommands = {
             UpgradeInitCommand.class,
+            UpgradeCheckCommand.class,
             UpgradeRollbackCommand.class,
             UpgradeSettingsCommand.class,
             UpgradeHomeCommand.class,
@@ -24,20 +25,22 @@ import picocli.CommandLine.Spec;
         description = {
             "Takes a running cluster from Nacos 1.x to 2.x, one server at a time.",
             "",
-            "FILE names the nodes and your commands to stop and start each kind of server. After"
-                    + " each step a gate checks that all nodes are ready and nothing is missing. If"
-                    + " the run stops for any reason, the same command goes on from there."
+            "FILE comes from upgrade init. The driver checks everything first, watches the cluster"
+                + " during every step, and undoes a step that does harm. If the run stops for any"
+                + " reason, the same command goes on from there."
         },
         footer = {
             "",
             "Examples:",
-            "  catamaran upgrade init --member 10.0.0.1:8848",
-            "  catamaran upgrade upgrade.yaml --dry-run",
+            "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
+            "      --nacos2 nacos-server-2.5.1.tar.gz",
+            "  catamaran upgrade check upgrade.yaml",
             "  catamaran upgrade upgrade.yaml --until soak",
             "  catamaran upgrade upgrade.yaml",
             "",
-            "Exit codes: 0 done, or paused by --until; 1 a step failed; 2 wrong usage or",
-            "a wrong file; 3 refused (no server changed); 5 FINALIZED was not confirmed."
+            "Exit codes: 0 done, or paused by --until; 1 a step failed or was undone;",
+            "2 wrong usage or a wrong file; 3 refused (no server changed); 5 FINALIZED was",
+            "not confirmed."
         })
 final class UpgradeCommand implements Callable<Integer> {
 

@@ -5,7 +5,9 @@ import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.hosts.HostsInit;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -15,12 +17,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Writes an upgrade file for a running cluster. */
@@ -29,13 +34,16 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
         description = {
-            "Writes an upgrade file with a running cluster's nodes and example commands.",
+            "Writes the upgrade file for a running cluster, which is only read.",
             "",
-            "The cluster is only read. Adapt the commands before you use the file."
+            "With --ssh it finds each server's home, user, Java and unit, and the file needs no"
+                    + " commands. Without it, the file has example commands that you adapt."
         },
         footer = {
             "",
-            "Example:",
+            "Examples:",
+            "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
+            "      --nacos2 nacos-server-2.5.1.tar.gz",
             "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
             "",
             "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
@@ -54,8 +62,28 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "KIND",
-            description = "How the servers run: systemd (over ssh; default), compose or kubectl.")
-    private Example example = Example.SYSTEMD;
+            description = "Example commands for systemd (over ssh; default), compose or kubectl.")
+    private @Nullable Example example;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "USER",
+            description =
+                    "Reach the hosts as this user: root, one with sudo, or the one that runs a"
+                            + " Nacos without a unit.")
+    private @Nullable String ssh;
+
+    @Option(
+            names = "--nacos2",
+            paramLabel = "ARCHIVE",
+            description = "With --ssh: the .tar.gz of Nacos 2.3 to 2.5, on this machine.")
+    private @Nullable Path nacos2;
+
+    @Option(
+            names = "--ssh-config",
+            paramLabel = "FILE",
+            description = "With --ssh: a file for ssh -F, for keys, ports and jump hosts.")
+    private @Nullable Path sshConfig;
 
     @Option(
             names = "--out",
@@ -69,7 +97,18 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Mixin private AdminLogin login;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+        if ((ssh == null) != (nacos2 == null)
+                || (ssh == null ? sshConfig != null : example != null)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Give --ssh USER and --nacos2 ARCHIVE together, or else --for KIND");
+        }
+        if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--ssh takes a user's name alone; the hosts come from the member list");
+        }
         ServerAddress address = MemberOptions.address(member, spec);
         if (Files.exists(out)) {
             return Refusals.print(out + " exists. Name another file with --out.", spec);
@@ -109,13 +148,27 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             .formatted(members.size()),
                     spec);
         }
-        Files.writeString(out, example.text(members, contextPath), StandardOpenOption.CREATE_NEW);
+        String text;
+        try {
+            text =
+                    ssh != null && nacos2 != null
+                            ? new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2)
+                                    .text(members, contextPath)
+                            : Objects.requireNonNullElse(example, Example.SYSTEMD)
+                                    .text(members, contextPath);
+        } catch (StepFailedException refusal) {
+            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+        }
+        Files.writeString(out, text, StandardOpenOption.CREATE_NEW);
         return new Replies(spec, json)
                 .done(
                         List.of(
-                                "Wrote %s with %d nodes. Adapt its commands, then run:"
-                                        .formatted(out, members.size()),
-                                "  catamaran upgrade " + out + " --dry-run"),
+                                "Wrote %s with %d nodes. %s, then run:"
+                                        .formatted(
+                                                out,
+                                                members.size(),
+                                                ssh == null ? "Adapt its commands" : "Read it"),
+                                "  catamaran upgrade check " + out),
                         List.of(),
                         Map.of(
                                 "file", out.toString(),

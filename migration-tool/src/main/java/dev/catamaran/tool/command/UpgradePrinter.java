@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.live.UpgradeReport;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -34,7 +35,8 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             String job,
             @Nullable String report,
             List<JobProgress.StepResult> done,
-            List<String> remaining) {}
+            List<String> remaining,
+            List<String> harm) {}
 
     /** A step of a dry run, with its commands as they are for the first node. */
     record PlannedStep(String step, String title, List<PlannedCommand> commands) {}
@@ -52,6 +54,19 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             print(Map.of("outcome", Outcome.REFUSED, "message", why), List.of());
         }
         return Refusals.print(why, verb);
+    }
+
+    int check(CheckResult result) {
+        List<String> lines = new ArrayList<>();
+        result.notes().forEach(note -> lines.add("note: " + note));
+        result.findings().forEach(finding -> lines.add(finding.text()));
+        int found = result.findings().size();
+        lines.add(
+                found == 0
+                        ? "Nothing stands in the way of the upgrade."
+                        : "Findings: " + found + ". No server was changed.");
+        print(result, lines);
+        return found == 0 ? ExitCodes.DONE : ExitCodes.REFUSED;
     }
 
     int plan(UpgradeFile file, List<Step> steps) {
@@ -73,9 +88,12 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             }
         }
         lines.add("");
-        lines.add(
-                "Commands are shown for %s. This was a dry run: none was run, and nothing changed."
-                        .formatted(file.addresses().get(0)));
+        if (file.hosts().isEmpty()) {
+            lines.add(
+                    "Commands are shown for %s; only check-node was run."
+                            .formatted(file.addresses().get(0)));
+        }
+        lines.add("This was a dry run: no server was changed.");
         print(Map.of("outcome", "PLANNED", "steps", planned), lines);
         return ExitCodes.DONE;
     }
@@ -105,6 +123,9 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         if (!ending.result().message().isEmpty()) {
             lines.add(ending.result().message());
         }
+        if (!ending.harm().isEmpty() && ending.result().message().isEmpty()) {
+            lines.add("There was harm on the way: " + ending.harm().get(0));
+        }
         if (!again.isEmpty() && progress.current().isPresent() && outcome != Outcome.REFUSED) {
             lines.add(
                     "Go on:     catamaran upgrade "
@@ -124,13 +145,14 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
                         ending.job(),
                         ending.report().map(Path::toString).orElse(null),
                         progress.done(),
-                        progress.remaining().stream().map(Step::name).toList()),
+                        progress.remaining().stream().map(Step::name).toList(),
+                        ending.harm()),
                 lines);
         return switch (outcome) {
             case UPGRADED, ROLLED_BACK, PAUSED -> ExitCodes.DONE;
             case UNCONFIRMED -> UNCONFIRMED;
             case REFUSED -> ExitCodes.REFUSED;
-            case FAILED, INTERRUPTED -> ExitCodes.FAILED;
+            case FAILED, INTERRUPTED, UNDONE -> ExitCodes.FAILED;
         };
     }
 

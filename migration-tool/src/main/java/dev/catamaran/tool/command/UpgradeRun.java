@@ -9,14 +9,7 @@ import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
-import dev.catamaran.tool.upgrade.file.InvalidFileException;
-import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.live.HttpCluster;
-import dev.catamaran.tool.upgrade.live.ProcessRunner;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -28,22 +21,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 
 /** The options of upgrade and upgrade rollback, and the run that they describe. */
 final class UpgradeRun {
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The upgrade file.")
-    private @Nullable Path source;
+    @Mixin private UpgradeOptions common;
 
     @Option(
             names = "--dry-run",
-            description = "Check the file and the cluster, and print the steps and commands.")
+            description = "Run upgrade check, and print the steps and commands.")
     private boolean dryRun;
 
     @Option(
@@ -73,41 +65,40 @@ final class UpgradeRun {
                             + " beside FILE.")
     private @Nullable Path workDir;
 
-    @Option(names = "--json", description = "Print the outcome as JSON.")
-    private boolean json;
-
-    @Mixin private AdminLogin login;
-
     @Mixin private JournalOptions journals;
 
     int drive(CommandSpec verb, boolean rollback) throws IOException, InterruptedException {
-        if (source == null) {
-            throw new ParameterException(
-                    verb.commandLine(), "Name the upgrade file; catamaran upgrade init writes one");
+        try (UpgradeOptions.Session session = common.open(verb)) {
+            return drive(session, verb, rollback);
         }
-        UpgradeFile file;
+    }
+
+    private int drive(UpgradeOptions.Session session, CommandSpec verb, boolean rollback)
+            throws IOException, InterruptedException {
+        Path folders = workDir == null ? session.directory().resolve("upgrade-jobs") : workDir;
+        UpgradePrinter printer = session.printer();
         try {
-            file = UpgradeFileReader.read(source);
-        } catch (InvalidFileException e) {
-            throw new ParameterException(verb.commandLine(), String.valueOf(e.getMessage()));
-        }
-        Path directory = source.toAbsolutePath().resolveSibling(".").normalize();
-        Path folders = workDir == null ? directory.resolve("upgrade-jobs") : workDir;
-        UpgradePrinter printer = new UpgradePrinter(verb, json);
-        try (HttpCluster cluster =
-                new HttpCluster(file.contextPath(), login.credentials(verb), login.token(verb))) {
-            requirePrograms(file, directory);
+            if (!session.missingPrograms().isEmpty()) {
+                throw StepFailedException.of(
+                        "the driver cannot run here", session.missingPrograms());
+            }
             UpgradeJob job =
                     new UpgradeJob(
-                            new Observer(file, cluster, Ticker.SYSTEM, printer::progress),
-                            source,
+                            session.observer(),
+                            session.source(),
                             folders,
                             new ToolVersion().getVersion()[0]);
             Optional<Job> unfinished = unfinished(job);
-            JobProgress progress = job.admit(unfinished, rollback, takeOver);
+            JobProgress progress =
+                    job.admit(
+                            unfinished,
+                            rollback,
+                            takeOver,
+                            session.platformForCheck(),
+                            common.accepted());
             List<Step> steps = steps(progress, verb);
             if (dryRun) {
-                return printer.plan(file, steps);
+                return printer.plan(session.file(), steps);
             }
             if (unfinished.isEmpty() || takeOver) {
                 requireWritable(folders);
@@ -116,27 +107,16 @@ final class UpgradeRun {
                     OrderlyExit exit = new OrderlyExit()) {
                 exit.watch();
                 return printer.ending(
-                        job.run(
-                                journal,
-                                unfinished,
-                                progress,
-                                folder -> new ProcessRunner(file, directory, folder),
-                                options(printer)),
-                        source + journals.again());
+                        job.run(journal, unfinished, progress, session::platform, options(printer)),
+                        session.source()
+                                + journals.again()
+                                + common.accepted().stream()
+                                        .sorted()
+                                        .map(key -> " --accept " + key)
+                                        .collect(Collectors.joining()));
             }
         } catch (StepFailedException refusal) {
             return printer.refusal(String.valueOf(refusal.getMessage()));
-        }
-    }
-
-    private static void requirePrograms(UpgradeFile file, Path directory)
-            throws StepFailedException {
-        List<String> missing = ProcessRunner.missingPrograms(file, directory);
-        if (!missing.isEmpty()) {
-            throw new StepFailedException(
-                    "these programs are not on this machine. Install them, or correct the first"
-                            + " argument of the command:\n  "
-                            + String.join("\n  ", missing));
         }
     }
 
@@ -187,7 +167,8 @@ final class UpgradeRun {
                 takeOver,
                 preview -> confirms(preview, printer),
                 System.getProperty("user.name", "unknown"),
-                Worker.here().host());
+                Worker.here().host(),
+                common.accepted());
     }
 
     // from Java 22 on there may be a console without a terminal, whose input then simply ends

@@ -1,21 +1,16 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Decides whether a run may begin, and with which steps. It only reads the cluster. */
+/** Decides whether a run may begin, and with which steps. It changes no server. */
 public final class Admission {
-
-    /** Long enough for a write in flight or an election, short enough for a mistyped address. */
-    private static final Duration LIMIT = Duration.ofSeconds(15);
 
     /**
      * A job of this cluster that has not ended.
@@ -39,8 +34,13 @@ public final class Admission {
         this.takeOver = takeOver;
     }
 
-    /** The progress with which an upgrade begins or goes on. */
-    public JobProgress upgrade() throws StepFailedException, InterruptedException {
+    /**
+     * The progress with which an upgrade begins or goes on. A new job begins with the check.
+     *
+     * @param accepted the settings whose loss the operator accepts
+     */
+    public JobProgress upgrade(Platform platform, Set<String> accepted)
+            throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
         Optional<JobProgress> resumed = resumed();
         if (resumed.isPresent()) {
@@ -51,25 +51,15 @@ public final class Admission {
             }
             return resumed.get();
         }
-        Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
-        List<ClusterState> last = new ArrayList<>();
-        refuse(
-                "the cluster is not healthy, or cannot be read",
-                observer.poll(
+        CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
+        result.notes().forEach(note -> observer.log().accept("  note: " + note));
+        if (!result.findings().isEmpty()) {
+            throw StepFailedException.of("the upgrade cannot begin", result.findings());
+        }
+        ClusterState cluster =
+                observer.awaitState(
                         "a healthy cluster",
-                        limit,
-                        () -> {
-                            last.add(0, observer.state());
-                            return last.get(0).unready(Step.of(Step.Kind.PREFLIGHT).allowed());
-                        }));
-        ClusterState cluster = last.get(0);
-        refuse("the upgrade cannot begin", Planner.obstacles(cluster, observer.file()));
-        refuse(
-                "the nodes hold different records; compare them with catamaran verify",
-                observer.poll(
-                        "equal records",
-                        limit,
-                        observer.agreement(Baseline.EMPTY, reading -> List.of())));
+                        now -> now.unready(Step.of(Step.Kind.PREFLIGHT).allowed()));
         return JobProgress.of(false, Planner.upgrade(cluster, observer.file()), paused());
     }
 

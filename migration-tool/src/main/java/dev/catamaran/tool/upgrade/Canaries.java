@@ -54,7 +54,7 @@ record Canaries(Observer observer, String jobId, String host) {
 
     /** Writes each kind of canary through every node, and waits until every node shows all. */
     void check() throws StepFailedException, InterruptedException {
-        List<Canary> all = all();
+        List<Canary> all = Canary.ofGate(observer.file());
         observer.await(
                 "canaries to pass through every node",
                 () -> {
@@ -85,7 +85,9 @@ record Canaries(Observer observer, String jobId, String host) {
 
     /** Removes the canaries, or says that they stay; they do no harm. */
     void remove() {
-        for (Canary canary : all()) {
+        List<Canary> all = new ArrayList<>(Canary.ofGate(observer.file()));
+        all.addAll(Canary.ofWatcher(observer.file()));
+        for (Canary canary : all) {
             if (!removeAtAnyNode(canary)) {
                 observer.log().accept("  canaries remain in the group " + Canary.GROUP);
                 return;
@@ -141,18 +143,6 @@ record Canaries(Observer observer, String jobId, String host) {
         } catch (IOException down) {
             return false;
         }
-    }
-
-    private List<Canary> all() {
-        List<Canary> all = new ArrayList<>();
-        for (Canary.Kind kind : Canary.Kind.values()) {
-            if (kind != Canary.Kind.CONFIG || observer.file().companion().isPresent()) {
-                for (int number = 1; number <= nodes().size(); number++) {
-                    all.add(new Canary(kind, number));
-                }
-            }
-        }
-        return all;
     }
 
     private List<String> nodes() {

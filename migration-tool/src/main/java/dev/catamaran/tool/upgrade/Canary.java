@@ -1,5 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -7,14 +10,15 @@ import java.util.Locale;
  * Nacos 1.x overwrites close changes of one service.
  *
  * @param number the node through which it is written, from 1
+ * @param ofWatcher whether the watcher writes it, and not a gate
  */
-public record Canary(Kind kind, int number) {
+public record Canary(Kind kind, int number, boolean ofWatcher) {
 
     /** The group of all canaries, in the default namespace. */
     public static final String GROUP = "CATAMARAN_UPGRADE";
 
     /** Names the job that is upgrading the cluster. */
-    public static final Canary LOCK = new Canary(Kind.PERSISTENT, 0);
+    public static final Canary LOCK = new Canary(Kind.PERSISTENT, 0, false);
 
     /** What is written. */
     public enum Kind {
@@ -25,6 +29,27 @@ public record Canary(Kind kind, int number) {
 
     /** Its service name or data id. */
     public String name() {
-        return equals(LOCK) ? "lock" : kind.name().toLowerCase(Locale.ROOT) + "-canary-" + number;
+        String role = ofWatcher ? "-watch-" : "-canary-";
+        return equals(LOCK) ? "lock" : kind.name().toLowerCase(Locale.ROOT) + role + number;
+    }
+
+    static List<Canary> ofGate(UpgradeFile file) {
+        return throughEveryNode(file, false);
+    }
+
+    static List<Canary> ofWatcher(UpgradeFile file) {
+        return throughEveryNode(file, true);
+    }
+
+    private static List<Canary> throughEveryNode(UpgradeFile file, boolean ofWatcher) {
+        List<Canary> all = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            if (kind != Kind.CONFIG || file.companion().isPresent()) {
+                for (int number = 1; number <= file.nodes().size(); number++) {
+                    all.add(new Canary(kind, number, ofWatcher));
+                }
+            }
+        }
+        return all;
     }
 }

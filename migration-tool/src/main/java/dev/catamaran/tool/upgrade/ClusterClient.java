@@ -2,8 +2,10 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.cluster.Order;
 import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.watch.Reading;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -36,4 +38,27 @@ public interface ClusterClient {
 
     /** Removes a canary; does nothing if it is not there. */
     void remove(String address, Canary canary) throws IOException;
+
+    /** Stores for the whole cluster that its checks are on. */
+    void storeChecksOn(String address) throws IOException;
+
+    /**
+     * Probes how a node treats its clients, with canaries that it removes again.
+     *
+     * @param withConfigs whether the cluster serves configuration
+     */
+    Fingerprint fingerprint(String address, boolean withConfigs)
+            throws IOException, InterruptedException;
+
+    /** Makes a member send config calls to the companion, or choose by itself again. */
+    void routeConfigWrites(String member, boolean toCompanion) throws IOException;
+
+    /** Asks the Nacos 1.4 leader for a snapshot of the persistent records. */
+    void requestSnapshot(String nacos) throws IOException;
+
+    /**
+     * Lists a sample of the services at every node and sends these canaries, within a few seconds.
+     * Called from another thread than the other methods.
+     */
+    Reading observe(List<String> nodes, List<Canary> canaries) throws InterruptedException;
 }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -41,7 +42,9 @@ public final class Driver {
         /** It ended before any server was changed. */
         REFUSED,
         FAILED,
-        INTERRUPTED
+        INTERRUPTED,
+        /** A step failed or did harm, and was taken back. */
+        UNDONE
     }
 
     /**
@@ -58,6 +61,7 @@ public final class Driver {
      * @param acceptMissing whether the first step's gate tolerates any number of missing instances
      * @param takeOver whether the cluster's lock is taken from any other job
      * @param confirmsFinalize asked with the dry run of FINALIZED
+     * @param accepted the settings and probes whose change the operator accepts
      */
     public record Options(
             Optional<String> until,
@@ -65,7 +69,20 @@ public final class Driver {
             boolean takeOver,
             Predicate<OrderResult> confirmsFinalize,
             String operator,
-            String host) {}
+            String host,
+            Set<String> accepted) {
+
+        /** Accepts no change. */
+        public Options(
+                Optional<String> until,
+                boolean acceptMissing,
+                boolean takeOver,
+                Predicate<OrderResult> confirmsFinalize,
+                String operator,
+                String host) {
+            this(until, acceptMissing, takeOver, confirmsFinalize, operator, host, Set.of());
+        }
+    }
 
     private final Observer observer;
     private final UpgradeFile file;
@@ -73,21 +90,23 @@ public final class Driver {
     private final RunningJob job;
     private final Canaries canaries;
     private final Gate gate;
+    private final Watcher watcher;
     private final PhaseChange phases;
     private AllowedMissing allowedMissing;
 
     public Driver(
-            Observer observer,
-            CommandRunner commands,
+            Observer unwatched,
+            Platform platform,
             JobStore store,
             JobProgress progress,
             Options options) {
-        this.observer = observer;
+        this.watcher = new Watcher(unwatched, platform, store);
+        this.observer = unwatched.with(watcher);
         this.file = observer.file();
         this.options = options;
-        this.job = new RunningJob(observer, commands, store, progress);
+        this.job = new RunningJob(observer, platform, store, progress);
         this.canaries = new Canaries(observer, store.id(), options.host());
-        this.gate = new Gate(observer, job, canaries);
+        this.gate = new Gate(observer, job, canaries, options.accepted());
         this.phases =
                 new PhaseChange(
                         observer,
@@ -103,21 +122,77 @@ public final class Driver {
             if (options.takeOver()) {
                 canaries.takeOver();
             }
+            Optional<String> undoing = job.mark(Undo.CAUSE);
+            if (undoing.isPresent()) {
+                watcher.watch(false, true);
+                return undo(undoing.get());
+            }
             Outcome outcome = takeSteps();
+            watcher.close();
             new ExpiryPause(observer, job).end();
             canaries.remove();
             if (job.progress().current().isEmpty()) {
                 canaries.unlock();
             }
             return new Result(outcome, "", job.progress());
-        } catch (StepFailedException | IOException e) {
+        } catch (StepFailedException e) {
+            String cause = String.valueOf(e.getMessage());
+            // an undo would not bring back instances that have ended, so the operator is asked
+            return undoesHarm()
+                            && !(e instanceof StepFailedException.InstancesEnded)
+                            && job.progress().current().filter(undo()::applies).isPresent()
+                    ? undo(cause)
+                    : stop(Outcome.FAILED, cause);
+        } catch (IOException e) {
             return stop(Outcome.FAILED, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
-            return stop(Outcome.INTERRUPTED, "the driver was told to end");
+            return interrupted("");
         } catch (RuntimeException bug) {
             stop(Outcome.FAILED, bug.toString());
             throw bug;
+        } finally {
+            watcher.close();
         }
+    }
+
+    private boolean undoesHarm() {
+        return file.undoesHarm() && !job.progress().rollback();
+    }
+
+    private Undo undo() {
+        return new Undo(observer, job, gate, phases, watcher);
+    }
+
+    private Result undo(String cause) {
+        try {
+            Undo.Result undone = undo().run(job.progress().current().orElseThrow(), cause);
+            if (!undone.complete()) {
+                job.clearMark(Undo.CAUSE);
+                return stop(Outcome.FAILED, cause + "\n" + undone.text());
+            }
+            StepResult failure = result(job.progress().current().orElseThrow(), cause);
+            // the step will begin anew, with another baseline
+            job.update(progress -> progress.withFailure(failure).withMarks(Map::clear));
+            watcher.close();
+            canaries.remove();
+            return new Result(Outcome.UNDONE, cause + "\n" + undone.text(), job.progress());
+        } catch (StepFailedException | IOException e) {
+            return stop(
+                    Outcome.FAILED,
+                    "%s\nThe undo failed too, and the next run goes on with it: %s"
+                            .formatted(cause, e.getMessage()));
+        } catch (InterruptedException e) {
+            return interrupted(cause + "\n");
+        }
+    }
+
+    private Result interrupted(String before) {
+        String unmet = watcher.unmet();
+        return stop(
+                Outcome.INTERRUPTED,
+                before
+                        + "the driver was told to end"
+                        + (unmet.isEmpty() ? "" : " while it waited for " + unmet));
     }
 
     private Outcome takeSteps() throws IOException, StepFailedException, InterruptedException {
@@ -133,6 +208,7 @@ public final class Driver {
                             "[%d/%d] %s: %s"
                                     .formatted(i + 1, steps.size(), step.name(), step.title()));
             canaries.requireNoOtherDriver();
+            watcher.watch(undoesHarm(), step.disturbsWrites());
             if (job.mark(BEGAN).isEmpty()) {
                 job.setMark(BEGAN, Long.toString(observer.ticker().nowMs()));
             }
@@ -140,7 +216,7 @@ public final class Driver {
                 job.clearMark(BEGAN);
                 return Outcome.UNCONFIRMED;
             }
-            StepResult result = result(step, take(step));
+            StepResult result = result(step, take(step) + watcher.gaps());
             job.update(progress -> progress.withDone(result));
             observer.log()
                     .accept(
@@ -174,13 +250,22 @@ public final class Driver {
                 begin(step);
                 startCompanion();
             }
-            case CATAMARAN, NACOS2, NACOS1 -> Replacement.of(observer, job, gate, step).run();
+            case PROVE -> {
+                begin(step);
+                for (String node : file.addresses()) {
+                    job.once(CommandName.PROVE_NACOS2, node);
+                }
+            }
+            case CATAMARAN, NACOS2, NACOS1 ->
+                    Replacement.of(observer, job, gate, watcher, step).run();
             case MIRRORING -> {
                 begin(step);
+                job.setMark(JobProgress.ORDERED, "yes");
                 phases.moveTo(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED);
             }
             case JRAFT -> {
                 begin(step);
+                job.setMark(JobProgress.ORDERED, "yes");
                 phases.moveTo(Phase.JRAFT, Phase.FINALIZED);
             }
             case SOAK -> soak(step);
@@ -223,6 +308,7 @@ public final class Driver {
         }
         begin(step);
         canaries.lock();
+        gate.takeFingerprint();
     }
 
     private void startCompanion() throws IOException, StepFailedException, InterruptedException {
@@ -230,6 +316,7 @@ public final class Driver {
         Observer.Check answers =
                 () -> observer.cluster().companionProblem(address).stream().toList();
         job.start(CommandName.START_COMPANION, CommandName.STOP_COMPANION, address, answers);
+        watcher.follow(CommandName.START_COMPANION, address);
         job.awaitStart(CommandName.START_COMPANION, address, answers);
     }
 
@@ -264,7 +351,7 @@ public final class Driver {
                 left > 0;
                 left = end - observer.ticker().nowMs()) {
             observer.log().accept("  " + (left + 999) / 1000 + " s of the soak are left");
-            observer.ticker().pause(Duration.ofMillis(Math.min(left, SOAK_ROUND_MS)));
+            observer.pause(Duration.ofMillis(Math.min(left, SOAK_ROUND_MS)));
             if (left > SOAK_ROUND_MS) {
                 gate.pass(step, allowedMissing);
                 gate.renewBaseline();
@@ -347,6 +434,7 @@ public final class Driver {
         Optional<Step> step = job.progress().current();
         // an interrupt during I/O leaves the flag set, which would cut the restoring short
         boolean interrupted = Thread.interrupted() || outcome == Outcome.INTERRUPTED;
+        watcher.close();
         try {
             ExpiryPause pause = new ExpiryPause(observer, job);
             if (pause.isOn() && !interrupted) {

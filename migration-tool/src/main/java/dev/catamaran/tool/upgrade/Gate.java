@@ -3,14 +3,25 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** The checks before and after a step. */
-record Gate(Observer observer, RunningJob job, Canaries canaries) {
+/**
+ * The checks before and after a step.
+ *
+ * @param accepted the probes of the fingerprint whose outcome may change
+ */
+record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> accepted) {
 
     private static final String BASELINE = "baseline";
 
@@ -28,6 +39,90 @@ record Gate(Observer observer, RunningJob job, Canaries canaries) {
 
     ClusterState awaitReady(Step step) throws StepFailedException, InterruptedException {
         return observer.awaitState("every node to be ready", cluster -> unready(step, cluster));
+    }
+
+    /** Waits until every node has been ready for the whole settle time. */
+    void settle(Step step) throws StepFailedException, InterruptedException {
+        Duration settle = observer.file().times().settle();
+        observer.log().accept("  every node is ready; settling for " + settle.toSeconds() + " s");
+        AtomicLong sinceMs = new AtomicLong(observer.ticker().nowMs());
+        observer.await(
+                "every node to stay ready",
+                observer.file().times().gate().plus(settle),
+                () -> {
+                    while (observer.ticker().nowMs() - sinceMs.get() < settle.toMillis()) {
+                        observer.pause(Duration.ofSeconds(2));
+                        List<String> problems = unready(step, observer.state());
+                        if (!problems.isEmpty()) {
+                            sinceMs.set(observer.ticker().nowMs());
+                            return problems;
+                        }
+                    }
+                    return List.of();
+                });
+    }
+
+    /** Tells the members where config calls go while the last Nacos 1.x server is replaced. */
+    void routeConfigWrites(boolean toCompanion) throws StepFailedException, InterruptedException {
+        if (observer.file().companion().isPresent()) {
+            observer.await(
+                    "the members to change their config upstream",
+                    () -> {
+                        for (String member : observer.state().running(Software.CATAMARAN)) {
+                            observer.cluster().routeConfigWrites(member, toCompanion);
+                        }
+                        return List.of();
+                    });
+        }
+    }
+
+    /** Records how the cluster treats its clients, for every later gate. */
+    void takeFingerprint() throws StepFailedException, InterruptedException {
+        observer.await(
+                "every node's fingerprint",
+                () -> {
+                    List<Fingerprint> nodes = new ArrayList<>();
+                    for (String address : observer.file().addresses()) {
+                        nodes.add(fingerprint(address));
+                    }
+                    job.store().saveFingerprint(Fingerprint.sharedBy(nodes));
+                    return List.of();
+                });
+    }
+
+    private Fingerprint fingerprint(String address) throws IOException, InterruptedException {
+        return observer.cluster().fingerprint(address, observer.file().companion().isPresent());
+    }
+
+    void requireFingerprint() throws IOException, StepFailedException, InterruptedException {
+        Fingerprint before = job.store().fingerprint();
+        // a member that deviates may be the reason for a rollback
+        if (before.probes().isEmpty() || job.progress().rollback()) {
+            return;
+        }
+        Set<String> ignored = new HashSet<>(accepted);
+        if (!job.progress().paused().isEmpty()) {
+            ignored.add(Fingerprint.HEALTH_CHECKS);
+        }
+        // clients are affected meanwhile, so this does not wait as long as the other checks
+        observer.await(
+                "every node to behave as before the upgrade",
+                Duration.ofSeconds(20),
+                () -> {
+                    List<String> deviations = new ArrayList<>();
+                    for (String address : observer.file().addresses()) {
+                        Fingerprint now = fingerprint(address);
+                        deviations.addAll(before.deviations(address, now, ignored));
+                        if (before.checksAre(true)
+                                && now.checksAre(false)
+                                && !ignored.contains(Fingerprint.HEALTH_CHECKS)
+                                && job.mark(JobProgress.NODE).equals(Optional.of(address))) {
+                            // a Nacos 1.3 leader hands its paused switch to a new member for good
+                            observer.cluster().storeChecksOn(address);
+                        }
+                    }
+                    return deviations;
+                });
     }
 
     /** Records what the nodes show, unless an earlier run of this step has. */
@@ -75,16 +170,23 @@ record Gate(Observer observer, RunningJob job, Canaries canaries) {
             throws IOException, StepFailedException, InterruptedException {
         awaitReady(step);
         canaries.check();
+        requireFingerprint();
         Baseline before = job.store().baseline();
         List<Baseline> missing = new ArrayList<>(List.of(Baseline.EMPTY));
-        observer.await(
-                "every node to hold the same records and the instances from before the step",
-                observer.agreement(
-                        before,
-                        reading -> {
-                            missing.set(0, before.missingFrom(reading.values()));
-                            return before.excess(missing.get(0), allowed);
-                        }));
+        try {
+            observer.await(
+                    "every node to hold the same records and the instances from before the step",
+                    observer.agreement(
+                            before,
+                            reading -> {
+                                missing.set(0, before.missingFrom(reading.values()));
+                                return before.excess(missing.get(0), allowed);
+                            }));
+        } catch (StepFailedException failed) {
+            throw before.excess(missing.get(0), allowed).isEmpty()
+                    ? failed
+                    : new StepFailedException.InstancesEnded(String.valueOf(failed.getMessage()));
+        }
         return summary(before, missing.get(0));
     }
 

@@ -30,6 +30,12 @@ public record JobProgress(
     /** The mark with the address that the current step works on. */
     static final String NODE = "node";
 
+    /** Marks that the step's new server has opened its port. */
+    static final String ANSWERED = "answered";
+
+    /** Marks that the step may have ordered its phase. */
+    static final String ORDERED = "ordered";
+
     /**
      * How a step ended.
      *

@@ -2,6 +2,8 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 
 /** What one job keeps across a kill of its driver. A save is durable when it returns. */
@@ -21,4 +23,12 @@ public interface JobStore {
     void saveExport(RegistryTable records, String source) throws IOException;
 
     RegistryTable export() throws IOException;
+
+    void saveFingerprint(Fingerprint fingerprint) throws IOException;
+
+    /** The one from before the first step; without probes if the job has none. */
+    Fingerprint fingerprint() throws IOException;
+
+    /** Adds to the timeline, which need not survive a power cut. */
+    void append(Event event) throws IOException;
 }

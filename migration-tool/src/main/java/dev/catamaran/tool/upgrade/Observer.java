@@ -15,14 +15,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads the cluster and waits for it; changes nothing.
  *
  * @param log takes the lines of progress
+ * @param alarm can end any wait
  */
 public record Observer(
-        UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log) {
+        UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log, Alarm alarm) {
 
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final long LOG_INTERVAL_MS = 15_000;
@@ -32,6 +34,32 @@ public record Observer(
 
         /** Why it does not hold yet; empty once it does. An I/O failure counts as a reason. */
         List<String> problems() throws IOException, StepFailedException, InterruptedException;
+    }
+
+    /** Watches the cluster while the driver waits. */
+    public interface Alarm {
+        /** Throws if the step must not go on. */
+        void raise() throws StepFailedException;
+
+        /** Takes the check that is unmet now; empty once it is met. */
+        default void waitingFor(String check) {}
+    }
+
+    public Observer(UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log) {
+        this(file, cluster, ticker, log, () -> {});
+    }
+
+    Observer with(Alarm other) {
+        return new Observer(file, cluster, ticker, log, other);
+    }
+
+    /** Lets time pass, unless the alarm is raised. */
+    void pause(Duration duration) throws StepFailedException, InterruptedException {
+        long end = ticker.nowMs() + duration.toMillis();
+        for (long left = duration.toMillis(); left > 0; left = end - ticker.nowMs()) {
+            ticker.pause(Duration.ofMillis(Math.min(left, POLL.toMillis())));
+            alarm.raise();
+        }
     }
 
     public ClusterState state() {
@@ -71,14 +99,21 @@ public record Observer(
             throws StepFailedException, InterruptedException {
         long began = ticker.nowMs();
         long logged = began;
+        List<String> lastRead = List.of();
         for (int attempt = 1; ; attempt++) {
+            alarm.raise();
             List<String> problems;
             try {
                 problems = check.problems();
+                lastRead = problems;
             } catch (IOException e) {
-                problems = List.of(String.valueOf(e.getMessage()));
+                // a reading that fails must not hide what the one before it found
+                problems =
+                        Stream.concat(Stream.of(String.valueOf(e.getMessage())), lastRead.stream())
+                                .toList();
             }
             long now = ticker.nowMs();
+            alarm.waitingFor(problems.isEmpty() ? "" : what + ": " + problems.get(0));
             // one reading of a large cluster can outlast the limit, and proves no difference
             if (problems.isEmpty() || (now - began >= limit.toMillis() && attempt >= 3)) {
                 return problems;

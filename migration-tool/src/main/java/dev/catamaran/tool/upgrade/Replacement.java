@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ record Replacement(
         Observer observer,
         RunningJob job,
         Gate gate,
+        Watcher watcher,
         Step step,
         Software from,
         Software to,
@@ -30,13 +32,17 @@ record Replacement(
     /** Nacos looks for expired instances every 5 s. */
     private static final Duration EXPIRY_ROUND = Duration.ofSeconds(6);
 
-    static Replacement of(Observer observer, RunningJob job, Gate gate, Step step) {
+    private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(20);
+
+    static Replacement of(
+            Observer observer, RunningJob job, Gate gate, Watcher watcher, Step step) {
         return switch (step.kind()) {
             case CATAMARAN ->
                     new Replacement(
                             observer,
                             job,
                             gate,
+                            watcher,
                             step,
                             Software.NACOS_1,
                             Software.CATAMARAN,
@@ -46,6 +52,7 @@ record Replacement(
                             observer,
                             job,
                             gate,
+                            watcher,
                             step,
                             Software.CATAMARAN,
                             Software.NACOS_2,
@@ -55,6 +62,7 @@ record Replacement(
                             observer,
                             job,
                             gate,
+                            watcher,
                             step,
                             Software.CATAMARAN,
                             Software.NACOS_1,
@@ -75,9 +83,13 @@ record Replacement(
             job.setMark(JobProgress.NODE, next.get());
         }
         String node = job.mark(JobProgress.NODE).orElseThrow();
+        boolean lastNacos1 =
+                from == Software.NACOS_1
+                        && observer.state().runningBesides(Software.NACOS_1, node).isEmpty();
+        Duration gap = lastNacos1 ? job.store().baseline().writeGap() : Duration.ZERO;
+        watcher.expect(new Expectation(Optional.of(node), gap));
         gate.takeBaselineFromAnyNode();
         ExpiryPause pause = new ExpiryPause(observer, job);
-
         // the old server may have been started again since an earlier run stopped it
         ClusterState cluster =
                 observer.awaitState(
@@ -85,35 +97,109 @@ record Replacement(
                         now -> now.node(node).runs(from) ? obstacles(now) : List.of());
         if (cluster.node(node).runs(from)) {
             job.forgetCommands(node);
+            job.clearMark(JobProgress.ANSWERED);
+            for (CommandName early : step.beforeStop()) {
+                job.once(early, node);
+            }
+            if (lastNacos1) {
+                observer.log()
+                        .accept(
+                                "  this is the last Nacos 1.x server: persistent writes may wait for about %d s"
+                                        .formatted(gap.toSeconds()));
+                gate.routeConfigWrites(true);
+            }
+        } else if (cluster.node(node).runs(Software.NONE)
+                && job.mark(JobProgress.ANSWERED).isPresent()) {
+            // the new server has ended since an earlier run started it
+            job.forget(List.of(step.start()), node);
         }
-        pause.begin(
-                cluster.running(Software.NACOS_1).stream()
-                        .filter(one -> !one.equals(node))
-                        .toList());
+        pause.begin(cluster.runningBesides(Software.NACOS_1, node));
         if (!cluster.node(node).runs(to)) {
             swap(node);
         }
+        job.setMark(JobProgress.ANSWERED, "yes");
+        watcher.follow(step.start(), node);
+        if (to == Software.CATAMARAN && waitsForSnapshot(node)) {
+            restartAfterSnapshots(node);
+        }
         gate.awaitReady(step);
-        Duration settle = observer.file().times().settle();
-        observer.log().accept("  every node is ready; settling for " + settle.toSeconds() + " s");
-        observer.ticker().pause(settle);
+        watcher.expect(Expectation.CALM);
+        // before the settle time too, since clients already use the server
+        gate.requireFingerprint();
+        gate.settle(step);
         if (pause.isOn()) {
             pause.end();
             // the gate must see what the resumed checks do
-            observer.ticker().pause(settle.isZero() ? settle : EXPIRY_ROUND);
+            observer.pause(
+                    observer.file().times().settle().isZero() ? Duration.ZERO : EXPIRY_ROUND);
         }
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {
-        List<CommandName> commands = step.commands();
-        CommandName start = commands.get(commands.size() - 1);
-        job.stop(commands.get(0), node, from);
-        Observer.Check answers = job.answersAs(to, node);
-        for (CommandName between : commands.subList(1, commands.size() - 1)) {
+        job.stop(step.stop(), node, from);
+        for (CommandName between : step.whileStopped()) {
             job.once(between, node);
         }
-        job.start(start, stopNew, node, answers);
-        job.awaitStart(start, node, answers);
+        start(node);
+    }
+
+    private void start(String node) throws IOException, StepFailedException, InterruptedException {
+        Observer.Check answers = job.answersAs(to, node);
+        job.start(step.start(), stopNew, node, answers);
+        watcher.follow(step.start(), node);
+        job.awaitStart(step.start(), node, answers);
+    }
+
+    /** Waits until the member is ready, or has waited too long for a snapshot to be under way. */
+    private boolean waitsForSnapshot(String node) throws StepFailedException, InterruptedException {
+        ClusterState cluster =
+                observer.awaitState(
+                        "every node to be ready",
+                        now -> now.awaitsSnapshot() ? List.of() : gate.unready(step, now));
+        return cluster.awaitsSnapshot()
+                && !observer.poll(
+                                "a snapshot",
+                                SNAPSHOT_LIMIT,
+                                () ->
+                                        observer.state().awaitsSnapshot()
+                                                ? List.of(node + " has no records")
+                                                : List.of())
+                        .isEmpty();
+    }
+
+    /**
+     * A member on an empty home needs a snapshot. A Nacos leader sends one only in place of log
+     * entries that it has dropped, which are those before its last snapshot but one.
+     */
+    private void restartAfterSnapshots(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        observer.log()
+                .accept("  the member has no records; asking the Nacos leader for a snapshot");
+        watcher.unfollow();
+        job.stop(stopNew, node, to);
+        for (int i = 0; i < 2; i++) {
+            observer.await(
+                    "the Nacos leader to take a snapshot",
+                    () -> {
+                        String leader =
+                                observer.state()
+                                        .nacosLeader()
+                                        .orElseThrow(
+                                                () -> new IOException("no Nacos server leads"));
+                        // a snapshot without a new entry is skipped
+                        observer.cluster()
+                                .write(
+                                        leader,
+                                        Canary.ofGate(observer.file()).get(0),
+                                        "snapshot-" + observer.ticker().nowMs());
+                        observer.cluster().requestSnapshot(leader);
+                        return List.of();
+                    });
+        }
+        // moves the log that the member has received aside
+        job.once(CommandName.PREPARE_NACOS1, node);
+        job.forget(List.of(stopNew, CommandName.PREPARE_NACOS1, step.start()), node);
+        start(node);
     }
 
     /** Why no server may be stopped now. */

@@ -20,13 +20,13 @@ final class RunningJob {
     private static final String NO_ANSWER = "no answer";
 
     private final Observer observer;
-    private final CommandRunner commands;
+    private final Platform platform;
     private final JobStore store;
     private JobProgress progress;
 
-    RunningJob(Observer observer, CommandRunner commands, JobStore store, JobProgress progress) {
+    RunningJob(Observer observer, Platform platform, JobStore store, JobProgress progress) {
         this.observer = observer;
-        this.commands = commands;
+        this.platform = platform;
         this.store = store;
         this.progress = progress;
     }
@@ -67,6 +67,17 @@ final class RunningJob {
                                                 .removeIf(key -> key.endsWith(" " + address))));
     }
 
+    void forget(List<CommandName> names, String address) throws IOException {
+        update(
+                now ->
+                        now.withMarks(
+                                marks -> names.forEach(name -> marks.remove(key(name, address)))));
+    }
+
+    boolean hasBegun(CommandName name, String address) {
+        return mark(key(name, address)).isPresent();
+    }
+
     boolean hasRun(CommandName name, String address) {
         return mark(key(name, address)).equals(Optional.of(DONE));
     }
@@ -78,7 +89,7 @@ final class RunningJob {
     /** Runs a command, if the file has it, unless this step has already run it to its end. */
     void once(CommandName name, String address)
             throws IOException, StepFailedException, InterruptedException {
-        if (observer.file().commands().containsKey(name) && !hasRun(name, address)) {
+        if (observer.file().has(name) && !hasRun(name, address)) {
             begin(name, address);
             run(name, address);
             setMark(key(name, address), DONE);
@@ -96,7 +107,7 @@ final class RunningJob {
     private void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
         observer.log().accept("  " + name.key() + " " + address);
-        commands.run(name, address);
+        platform.run(name, address);
     }
 
     /** Stops a server, and waits until it no longer answers. */
@@ -162,7 +173,13 @@ final class RunningJob {
     /** Waits for a started server to answer; if it does not, the next run starts it again. */
     void awaitStart(CommandName name, String address, Observer.Check answers)
             throws IOException, StepFailedException, InterruptedException {
-        List<String> problems = observer.poll(address + " to answer", startLimit(), answers);
+        List<String> problems;
+        try {
+            problems = observer.poll(address + " to answer", startLimit(), answers);
+        } catch (StepFailedException alarm) {
+            setMark(key(name, address), NO_ANSWER);
+            throw alarm;
+        }
         if (!problems.isEmpty()) {
             setMark(key(name, address), NO_ANSWER);
             throw new StepFailedException(

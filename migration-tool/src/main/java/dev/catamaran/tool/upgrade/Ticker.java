@@ -1,6 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Time as the driver sees it, which a simulation replaces. */
@@ -21,10 +25,36 @@ public interface Ticker {
                 public void pause(Duration duration) throws InterruptedException {
                     TimeUnit.MILLISECONDS.sleep(duration.toMillis());
                 }
+
+                @Override
+                public Runnable repeat(Duration interval, Runnable task) {
+                    ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+                    ScheduledFuture<?> rounds =
+                            thread.scheduleWithFixedDelay(
+                                    task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+                    return () -> {
+                        boolean failed = rounds.isDone();
+                        thread.shutdown();
+                        try {
+                            thread.awaitTermination(1, TimeUnit.MINUTES);
+                            if (failed) {
+                                rounds.get();
+                            }
+                        } catch (InterruptedException e) {
+                            thread.shutdownNow();
+                            Thread.currentThread().interrupt();
+                        } catch (ExecutionException bug) {
+                            throw new IllegalStateException(bug.getCause());
+                        }
+                    };
+                }
             };
 
     /** Milliseconds since 1970. */
     long nowMs();
 
     void pause(Duration duration) throws InterruptedException;
+
+    /** Repeats a task beside the caller. The result stops that, and waits for the last round. */
+    Runnable repeat(Duration interval, Runnable task);
 }

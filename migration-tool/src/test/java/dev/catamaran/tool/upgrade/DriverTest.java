@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,14 @@ class DriverTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aJobOfAReleaseThatTookNoFingerprintGoesOn() {
+        pauseAfter(run, "catamaran-1");
+        run.fingerprint = Fingerprint.NONE;
+
+        run.assertEndsOn(Software.NACOS_2, run.upgrade(), "resumed");
     }
 
     @Test

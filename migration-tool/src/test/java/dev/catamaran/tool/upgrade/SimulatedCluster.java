@@ -9,9 +9,17 @@ import dev.catamaran.tool.cluster.Order;
 import dev.catamaran.tool.cluster.OrderResult;
 import dev.catamaran.tool.cluster.Reason;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.watch.Reading;
+import dev.catamaran.tool.upgrade.watch.Reading.Answer;
+import dev.catamaran.tool.upgrade.watch.Reading.NodeReading;
+import dev.catamaran.tool.upgrade.watch.Reading.Write;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +38,7 @@ import java.util.function.Consumer;
  * Servers, their homes and writing clients in virtual time. It notes as a violation whatever would
  * harm a real cluster, and loses writes where Nacos 1.x would.
  */
-final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
+final class SimulatedCluster implements ClusterClient, Platform, Ticker {
 
     static final String COMPANION = "10.0.0.1:8858";
 
@@ -54,9 +62,24 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
         boolean blindToCanaries;
         boolean stopsReplicating;
         Set<String> hidden = Set.of();
+        Set<String> seesDown = Set.of();
+        boolean admitsAnonymous;
+        boolean refusesLogins;
+        boolean failsWrites;
+        boolean awaitsSnapshot;
 
         Machine(String address) {
             this.address = address;
+        }
+
+        /** These faults end with the process that has them. */
+        void repair() {
+            hidden = Set.of();
+            seesDown = Set.of();
+            admitsAnonymous = false;
+            refusesLogins = false;
+            failsWrites = false;
+            awaitsSnapshot = false;
         }
     }
 
@@ -79,6 +102,11 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
     boolean schemaApplied;
     boolean mayStopAll;
     int changes;
+    int snapshots;
+    boolean configGoesToCompanion;
+
+    /** What the platform's check finds. */
+    List<Finding> findings = List.of();
 
     /** How many removals of the lock are acknowledged and then undone, as Nacos 2.x may do. */
     int undoneUnlocks;
@@ -93,6 +121,8 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
     private Phase afterFence = Phase.LEGACY;
     private RegistryTable packed = RegistryTable.EMPTY;
     private boolean coldStart;
+    private Runnable watcher = () -> {};
+    private long watchedMs;
 
     SimulatedCluster(long seed, int size) {
         random = new Random(seed);
@@ -143,7 +173,26 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
         advance(duration.toMillis());
     }
 
+    @Override
+    public Runnable repeat(Duration interval, Runnable task) {
+        watcher = task;
+        return this::endWatcher;
+    }
+
+    /** As when the driver's process ends. */
+    void endWatcher() {
+        watcher = () -> {};
+    }
+
     void advance(long ms) {
+        pass(ms);
+        if (nowMs - watchedMs >= 2_000) {
+            watchedMs = nowMs;
+            watcher.run();
+        }
+    }
+
+    private void pass(long ms) {
         nowMs += ms;
         if (phase == Phase.FENCED && nowMs >= fenceEndsMs) {
             phase = afterFence;
@@ -219,19 +268,31 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
             return NodeState.unread(address, Software.NONE, "nothing answers");
         }
         Map<String, String> members = new TreeMap<>();
-        machines.forEach(one -> members.put(one.address, answers(one) ? "UP" : "DOWN"));
+        machines.forEach(
+                one ->
+                        members.put(
+                                one.address,
+                                answers(one) && !machine.seesDown.contains(one.address)
+                                        ? "UP"
+                                        : "DOWN"));
         boolean member = machine.process == Software.CATAMARAN;
         boolean shownLeader = hasLeader() && !(member && followNacos());
         return new NodeState(
                 address,
                 machine.process,
                 machine.version,
-                hasLeader() ? List.of() : List.of("no leader"),
+                hasLeader() && !machine.awaitsSnapshot && !machine.refusesLogins
+                        ? List.of()
+                        : List.of("no leader"),
                 members,
                 shownLeader ? Map.of(NodeState.LEGACY_GROUP, leader.address) : Map.of(),
                 Optional.of(
                                 new NodeState.MemberState(
-                                        phase.name(), hold, Optional.empty(), followNacos()))
+                                        phase.name(),
+                                        hold,
+                                        Optional.empty(),
+                                        followNacos() ? "left" : "own",
+                                        machine.awaitsSnapshot))
                         .filter(state -> member));
     }
 
@@ -240,7 +301,7 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
         Machine machine = reach(address);
         Set<String> listed = new HashSet<>(ephemeral);
         listed.removeAll(machine.hidden);
-        Inventory inventory = new Inventory(machine.records, false, listed);
+        Inventory inventory = new Inventory(machine.records, false, listed, Set.of());
         if (random.nextInt(12) == 0) {
             clientWrites();
         }
@@ -334,6 +395,73 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
     }
 
     @Override
+    public void storeChecksOn(String address) throws IOException {
+        reach(address).checks = true;
+    }
+
+    @Override
+    public Fingerprint fingerprint(String address, boolean withConfigs) throws IOException {
+        Machine machine = reach(address);
+        return new Fingerprint(
+                Map.of(
+                        "anonymous-list",
+                        machine.admitsAnonymous ? "allowed" : "refused",
+                        Fingerprint.HEALTH_CHECKS,
+                        Boolean.toString(machine.checks)));
+    }
+
+    @Override
+    public void routeConfigWrites(String member, boolean toCompanion) throws IOException {
+        reach(member);
+        configGoesToCompanion = toCompanion;
+    }
+
+    @Override
+    public void requestSnapshot(String nacos) throws IOException {
+        forbid(reach(nacos) != leader, "a follower was asked for a snapshot");
+        snapshots++;
+    }
+
+    @Override
+    public Reading observe(List<String> nodes, List<Canary> sent) {
+        List<NodeReading> readings = new ArrayList<>();
+        for (Machine machine : machines) {
+            Set<String> listed = new HashSet<>(ephemeral);
+            listed.removeAll(machine.hidden);
+            Set<String> down = new HashSet<>(machine.seesDown);
+            machines.stream().filter(one -> !answers(one)).forEach(one -> down.add(one.address));
+            if (answers(machine)) {
+                sent.forEach(canary -> canaries.put(canary, "watched"));
+            }
+            readings.add(
+                    new NodeReading(
+                            machine.address,
+                            !answers(machine)
+                                    ? Answer.ABSENT
+                                    : machine.refusesLogins ? Answer.FORBIDDEN : Answer.LISTED,
+                            machine.refusesLogins ? "token invalid" : "",
+                            listed,
+                            down,
+                            machine.failsWrites && !sent.isEmpty()
+                                    ? Map.of(Write.PERSISTENT, "503")
+                                    : Map.of()));
+        }
+        return new Reading(readings);
+    }
+
+    @Override
+    public CheckResult check(ClusterState cluster, int instances, Set<String> accepted) {
+        return CheckResult.of(findings);
+    }
+
+    @Override
+    public Optional<String> logIfEnded(CommandName start, String address) {
+        return !address.equals(COMPANION) && machine(address).process == Software.NONE
+                ? Optional.of("OutOfMemoryError")
+                : Optional.empty();
+    }
+
+    @Override
     public void run(CommandName name, String address) throws StepFailedException {
         String command = name.key() + " " + address;
         boolean stopsNothing =
@@ -370,13 +498,19 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
 
     private void apply(CommandName name, Machine machine) {
         switch (name) {
-            case CHECK_NODE, BACKUP_DATABASE, START_COMPANION, STOP_COMPANION -> {}
+            case CHECK_NODE,
+                    PROVE_NACOS2,
+                    BACKUP_RUNNING,
+                    BACKUP_DATABASE,
+                    START_COMPANION,
+                    STOP_COMPANION -> {}
             case SCHEMA -> schemaApplied = true;
             case STOP_NACOS1, STOP_CATAMARAN, STOP_NACOS2 -> stop(machine);
             case START_NACOS1, START_CATAMARAN, START_NACOS2 -> start(machine, software(name));
             case BACKUP_HOME -> stopped(machine).backedUp = true;
             case PREPARE_CATAMARAN -> stopped(machine);
             case PREPARE_NACOS2 -> stopped(machine).handedOver = true;
+            case PREPARE_RETURN -> stopped(machine).handedOver = false;
             case PREPARE_NACOS1 -> stopped(machine).hasMemberState = false;
             case PACK_RECORDS -> packed = stopped(machine).records;
             case UNPACK_RECORDS -> stopped(machine).records = packed;
@@ -401,10 +535,12 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
             if (machine.process == Software.NACOS_1) {
                 forbid(machine == leader && otherNacos, "the leader did not go last");
                 forbid(!otherNacos && !companionRuns, "nobody serves configuration");
+                forbid(!otherNacos && !configGoesToCompanion, "config writes still go to Nacos");
             }
         }
         machine.process = Software.NONE;
         machine.checks = true;
+        machine.repair();
         turnedOffByOperator.remove(machine.address);
         coldStart |= machines.stream().allMatch(one -> one.process == Software.NONE);
         clientWrites();
@@ -421,7 +557,8 @@ final class SimulatedCluster implements ClusterClient, CommandRunner, Ticker {
     private void start(Machine machine, Software software) {
         forbid(machine.process != Software.NONE, "a second server was started on one home");
         switch (software) {
-            case CATAMARAN -> forbid(!machine.backedUp, "no backup");
+            case CATAMARAN ->
+                    forbid(!machine.backedUp || machine.handedOver, "no backup or no data");
             case NACOS_2 ->
                     forbid(phase != Phase.FINALIZED || !machine.handedOver, "2.x too early");
             default -> forbid(machine.hasMemberState || phase != Phase.LEGACY, "1.x too early");

@@ -11,12 +11,16 @@ import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,7 @@ public final class Simulation implements JobStore {
         }
     }
 
-    private static final Map<Integer, UpgradeFile> FILES = new HashMap<>();
+    private static final Map<String, UpgradeFile> FILES = new HashMap<>();
 
     final SimulatedCluster cluster;
 
@@ -40,10 +44,14 @@ public final class Simulation implements JobStore {
     boolean acceptMissing;
     boolean takeOver;
     boolean journalIsBroken;
+    boolean undoesHarm;
+    Set<String> accepted = Set.of();
+    final List<Event> timeline = new ArrayList<>();
 
     private final String operator;
     private int jobs;
     private @Nullable JobProgress saved;
+    Fingerprint fingerprint = Fingerprint.NONE;
     private Baseline baseline = Baseline.EMPTY;
     private RegistryTable export = RegistryTable.EMPTY;
 
@@ -57,9 +65,9 @@ public final class Simulation implements JobStore {
         this.operator = operator;
     }
 
-    private static synchronized UpgradeFile file(int size) {
+    private static synchronized UpgradeFile file(int size, String onHarm) {
         return FILES.computeIfAbsent(
-                size,
+                size + onHarm,
                 key -> {
                     List<Member> members =
                             IntStream.rangeClosed(1, size)
@@ -68,7 +76,10 @@ public final class Simulation implements JobStore {
                     try {
                         return UpgradeFileReader.parse(
                                 "upgrade.yaml",
-                                Example.SYSTEMD.text(members, "/nacos").replace("10m", "2m"));
+                                Example.SYSTEMD
+                                        .text(members, "/nacos")
+                                        .replace("10m", "2m")
+                                        .replace("on-harm: undo", onHarm));
                     } catch (IOException | InvalidFileException e) {
                         throw new AssertionError(e);
                     }
@@ -85,7 +96,11 @@ public final class Simulation implements JobStore {
     }
 
     public Observer observer() {
-        return new Observer(file(cluster.machines.size()), cluster, cluster, line -> {});
+        return new Observer(
+                file(cluster.machines.size(), undoesHarm ? "on-harm: undo" : ""),
+                cluster,
+                cluster,
+                line -> {});
     }
 
     private Result run(boolean rollback) {
@@ -98,7 +113,7 @@ public final class Simulation implements JobStore {
                             Optional.ofNullable(saved)
                                     .map(it -> new Admission.Unfinished(id(), it)),
                             takeOver);
-            progress = rollback ? admission.rollback() : admission.upgrade();
+            progress = rollback ? admission.rollback() : admission.upgrade(cluster, accepted);
         } catch (StepFailedException | InterruptedException refusal) {
             return new Result(
                     Outcome.REFUSED,
@@ -110,7 +125,13 @@ public final class Simulation implements JobStore {
         }
         Driver.Options options =
                 new Driver.Options(
-                        until, acceptMissing, takeOver, preview -> confirms, operator, "host");
+                        until,
+                        acceptMissing,
+                        takeOver,
+                        preview -> confirms,
+                        operator,
+                        "host",
+                        accepted);
         Result result = new Driver(observer, cluster, this, progress, options).run();
         if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED)
                 .contains(result.outcome())) {
@@ -134,6 +155,7 @@ public final class Simulation implements JobStore {
         } catch (Killed killed) {
             return true;
         } finally {
+            cluster.endWatcher();
             cluster.hook = what -> {};
         }
     }
@@ -185,5 +207,20 @@ public final class Simulation implements JobStore {
     @Override
     public RegistryTable export() {
         return export;
+    }
+
+    @Override
+    public void saveFingerprint(Fingerprint taken) {
+        fingerprint = taken;
+    }
+
+    @Override
+    public Fingerprint fingerprint() {
+        return fingerprint;
+    }
+
+    @Override
+    public void append(Event event) {
+        timeline.add(event);
     }
 }

@@ -8,7 +8,7 @@ import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaMigration;
-import dev.catamaran.tool.upgrade.CommandRunner;
+import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Node;
@@ -38,7 +38,7 @@ record Servers(
         Path folder,
         List<String> nodes,
         String companion)
-        implements CommandRunner {
+        implements Platform {
 
     static final String HOST = "127.0.0.1";
 

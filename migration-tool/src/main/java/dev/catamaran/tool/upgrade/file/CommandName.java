@@ -8,6 +8,8 @@ public enum CommandName {
     BACKUP_DATABASE(Target.FIRST_NODE, Need.OPTIONAL),
     SCHEMA(Target.FIRST_NODE, Need.OPTIONAL),
     START_COMPANION(Target.COMPANION, Need.WITH_COMPANION),
+    PROVE_NACOS2(Target.NODE, Need.OPTIONAL),
+    BACKUP_RUNNING(Target.NODE, Need.OPTIONAL),
     STOP_NACOS1(Target.NODE, Need.ALWAYS),
     BACKUP_HOME(Target.NODE, Need.OPTIONAL),
     PREPARE_CATAMARAN(Target.NODE, Need.OPTIONAL),
@@ -16,6 +18,7 @@ public enum CommandName {
     PREPARE_NACOS2(Target.NODE, Need.OPTIONAL),
     START_NACOS2(Target.NODE, Need.ALWAYS),
     STOP_NACOS2(Target.NODE, Need.ALWAYS),
+    PREPARE_RETURN(Target.NODE, Need.OPTIONAL),
     STOP_COMPANION(Target.COMPANION, Need.WITH_COMPANION),
     // required from the start: an emergency is no time to write the rollback's commands
     PACK_RECORDS(Target.NODE, Need.ALWAYS),

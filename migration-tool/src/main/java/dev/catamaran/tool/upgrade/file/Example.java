@@ -29,14 +29,19 @@ public enum Example {
         Member first = members.get(0);
         String companion =
                 this == SYSTEMD
-                        ? "\n  address: \"%s:%d\"\n  %s"
-                                .formatted(first.host(), freePort(members), variable(first, 0))
+                        ? "\n  address: \"%s\"\n  %s"
+                                .formatted(companion(members), variable(first, 0))
                         : " \"nacos-companion:8848\"";
         return resource("header")
                         .replace("@NODES@\n", nodes)
                         .replace(" @COMPANION@", companion)
                         .replace("@CONTEXT@", contextPath.isEmpty() ? "/" : contextPath)
                 + resource(name().toLowerCase(Locale.ROOT));
+    }
+
+    /** An address for the companion on the first server's host. */
+    public static String companion(List<Member> members) {
+        return members.get(0).host() + ":" + freePort(members);
     }
 
     private String variable(Member member, int index) {

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  *
  * @param companion empty for a cluster that uses neither configuration nor logins
  * @param commands for each name, the argument lists that are run one after the other
+ * @param undoesHarm whether a harmful step is taken back without being asked
+ * @param hosts present for the platform {@code hosts}, which has no commands
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -19,7 +21,9 @@ public record UpgradeFile(
         String contextPath,
         Times times,
         AllowedMissing allowedMissing,
-        Map<CommandName, List<List<String>>> commands) {
+        Map<CommandName, List<List<String>>> commands,
+        boolean undoesHarm,
+        Optional<Hosts> hosts) {
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
     static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{([a-z][a-z0-9_-]*)}");
@@ -55,6 +59,32 @@ public record UpgradeFile(
     public UpgradeFile {
         nodes = List.copyOf(nodes);
         commands = Map.copyOf(commands);
+    }
+
+    /** A file with the operator's commands that stops at harm. */
+    public UpgradeFile(
+            List<Node> nodes,
+            Optional<Node> companion,
+            String contextPath,
+            Times times,
+            AllowedMissing allowedMissing,
+            Map<CommandName, List<List<String>>> commands) {
+        this(
+                nodes,
+                companion,
+                contextPath,
+                times,
+                allowedMissing,
+                commands,
+                false,
+                Optional.empty());
+    }
+
+    /** Whether the platform has this command. */
+    public boolean has(CommandName name) {
+        return hosts.isPresent()
+                ? Hosts.has(name, companion.isPresent())
+                : commands.containsKey(name);
     }
 
     public List<String> addresses() {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -35,8 +36,13 @@ public final class UpgradeFileReader {
                     "settle",
                     "timeouts",
                     "allow-missing",
-                    "commands");
+                    "on-harm",
+                    "platform",
+                    "commands",
+                    "nacos2",
+                    "ssh-config");
     private static final List<String> DERIVED = List.of("ip", "port", "companion");
+    private static final Pattern NEAR_PLACEHOLDER = Pattern.compile("(?<!\\$)\\{ *([\\w-]+) *}");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) ?([smhd])");
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?) ?%");
 
@@ -61,7 +67,8 @@ public final class UpgradeFileReader {
     public static UpgradeFile parse(String name, String text) throws InvalidFileException {
         YamlValue root = YamlValue.parse(name, text);
         Map<String, YamlValue> keys = root.map(KEYS);
-        List<Node> nodes = nodes(required(root, keys, "nodes", "List the cluster's servers."));
+        YamlValue listed = required(root, keys, "nodes", "List the cluster's servers.");
+        List<Node> nodes = nodes(listed);
         Optional<Node> companion =
                 companion(
                         required(
@@ -71,16 +78,55 @@ public final class UpgradeFileReader {
                                 "Give its address, or none if the cluster uses neither"
                                         + " configuration nor logins."),
                         nodes);
+        boolean onHosts = choice(keys.get("platform"), "commands", "hosts").equals("hosts");
+        for (String key : onHosts ? List.of("commands") : List.of("nacos2", "ssh-config")) {
+            YamlValue foreign = keys.get(key);
+            if (foreign != null) {
+                throw foreign.wrong(
+                        "this key belongs to platform: %s. Remove it, or set that platform."
+                                .formatted(onHosts ? "commands" : "hosts"));
+            }
+        }
+        Optional<Hosts> hosts =
+                onHosts
+                        ? Optional.of(HostsReader.read(root, keys, listed, nodes))
+                        : Optional.empty();
+        if (onHosts
+                && companion.isPresent()
+                && hosts.get().at(companion.get().address()).isEmpty()) {
+            throw required(root, keys, "companion", "")
+                    .wrong(
+                            "the companion runs on a node. Give it the host of one, and another"
+                                    + " port.");
+        }
         return new UpgradeFile(
                 nodes,
                 companion,
                 contextPath(keys.get("context-path")),
                 times(keys),
                 allowedMissing(keys.get("allow-missing")),
-                commands(
-                        required(root, keys, "commands", "catamaran upgrade init writes examples."),
-                        nodes,
-                        companion));
+                onHosts
+                        ? Map.of()
+                        : commands(
+                                required(
+                                        root,
+                                        keys,
+                                        "commands",
+                                        "catamaran upgrade init writes examples."),
+                                nodes,
+                                companion),
+                choice(keys.get("on-harm"), "stop", "undo").equals("undo"),
+                hosts);
+    }
+
+    /** One of two words; the first if the key is absent. */
+    private static String choice(@Nullable YamlValue value, String usual, String other)
+            throws InvalidFileException {
+        String text = value == null ? usual : value.text().toLowerCase(Locale.ROOT);
+        if (value != null && !text.equals(usual) && !text.equals(other)) {
+            throw value.wrong("write %s or %s.".formatted(usual, other));
+        }
+        return text;
     }
 
     private static YamlValue required(
@@ -137,7 +183,7 @@ public final class UpgradeFileReader {
                                         + " not ip, port or companion. Rename it.");
             }
             String value = key.getValue().text();
-            if (value.isEmpty()) {
+            if (key.getValue().isNull()) {
                 throw key.getValue().wrong("the variable has no value. Give it one.");
             }
             variables.put(key.getKey(), value);
@@ -269,6 +315,15 @@ public final class UpgradeFileReader {
 
     private static void checkPlaceholders(YamlValue argument, List<Node> targets, String companion)
             throws InvalidFileException {
+        for (Matcher near = NEAR_PLACEHOLDER.matcher(argument.text()); near.find(); ) {
+            String name = near.group(1).toLowerCase(Locale.ROOT);
+            if (!near.group().equals("{" + name + "}")
+                    && targets.stream()
+                            .anyMatch(one -> one.placeholders(companion).containsKey(name))) {
+                throw argument.wrong(
+                        "%s would not be filled in. Write {%s}.".formatted(near.group(), name));
+            }
+        }
         Matcher found = UpgradeFile.PLACEHOLDER.matcher(argument.text());
         while (found.find()) {
             for (Node target : targets) {

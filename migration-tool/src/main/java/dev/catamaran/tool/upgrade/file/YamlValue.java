@@ -30,6 +30,8 @@ record YamlValue(String file, int line, String key, Node node) {
     private static final int MAX_ALIASES = 1_000;
     private static final Pattern HIDDEN = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
 
+    private static final Pattern TYPOGRAPHIC = Pattern.compile("[：，“”‘’【】［］]");
+
     static YamlValue parse(String file, String text) throws InvalidFileException {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MAX_ALIASES);
@@ -86,6 +88,13 @@ record YamlValue(String file, int line, String key, Node node) {
         return node instanceof MappingNode;
     }
 
+    /** Whether no value is written, or YAML's word for none. */
+    boolean isNull() {
+        return node instanceof ScalarNode scalar
+                && (scalar.getValue().isEmpty()
+                        || (scalar.isPlain() && scalar.getValue().equals("~")));
+    }
+
     String text() throws InvalidFileException {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
@@ -120,6 +129,12 @@ record YamlValue(String file, int line, String key, Node node) {
             String path = key.isEmpty() ? name : key + "." + name;
             YamlValue value =
                     new YamlValue(file, at, SavedText.visible(path), entry.getValueNode());
+            if (name.equals("<<")) {
+                throw value.wrong("merge keys are not supported. Write the keys out.");
+            }
+            if (name.contains("：")) {
+                throw value.wrong("replace the full-width colon with a plain one and a space.");
+            }
             YamlValue earlier = entries.put(name, value);
             if (earlier != null) {
                 throw value.wrong("this key is also on line " + earlier.line() + ". Keep one.");
@@ -148,6 +163,11 @@ record YamlValue(String file, int line, String key, Node node) {
             if (hidden.find()) {
                 return "Replace the invisible %s in line %d with a plain space."
                         .formatted(SavedText.visible(hidden.group()), i + 1);
+            }
+            Matcher typographic = TYPOGRAPHIC.matcher(lines.get(i).replaceAll("(^| )#.*", ""));
+            if (typographic.find()) {
+                return "Replace %s in line %d with the plain ASCII colon, comma, quote or bracket."
+                        .formatted(typographic.group(), i + 1);
             }
         }
         return "Indent with spaces, and put quotes around arguments that hold braces, commas or"

@@ -36,7 +36,7 @@ record CanaryCalls(LiveServer server, Canary canary) {
 
     Optional<String> read() throws IOException {
         if (canary.kind() != Canary.Kind.CONFIG) {
-            return InventoryReader.hosts(server, service()).stream()
+            return InventoryReader.hosts(server, service(canary)).stream()
                     .map(host -> host.metadata() == null ? null : host.metadata().get(VALUE))
                     .filter(Objects::nonNull)
                     .findFirst();
@@ -70,19 +70,22 @@ record CanaryCalls(LiveServer server, Canary canary) {
         }
     }
 
-    private ServiceKey service() {
+    static ServiceKey service(Canary canary) {
         return ServiceKey.of(ServiceKey.DEFAULT_NAMESPACE, Canary.GROUP, canary.name());
     }
 
     /** In the query, because Nacos 1.4 drops the form of a registration. */
     private ServerCall named(ServerCall call) {
-        return call.inQuery("serviceName", service().grouped()).inQuery("groupName", Canary.GROUP);
+        return call.inQuery("serviceName", service(canary).grouped())
+                .inQuery("groupName", Canary.GROUP);
     }
 
     /** Nacos 2.x keeps HTTP instances by address, so each canary has its own. */
     private ServerCall instance(String method) {
         return named(ServerCall.of(method, "/v1/ns/instance"))
-                .inQuery("ip", "127.0.0." + (canary.number() + 1))
+                .inQuery(
+                        "ip",
+                        (canary.ofWatcher() ? "127.0.1." : "127.0.0.") + (canary.number() + 1))
                 .inQuery("port", Integer.toString(PORT))
                 .inQuery("ephemeral", Boolean.toString(canary.kind() == Canary.Kind.EPHEMERAL));
     }

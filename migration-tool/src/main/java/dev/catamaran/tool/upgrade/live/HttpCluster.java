@@ -8,10 +8,13 @@ import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.watch.Reading;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,8 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
-/** A running cluster, reached over HTTP. Used by one thread. */
+/** A running cluster, reached over HTTP. Used by one thread, and {@link #observe} by another. */
 public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     /** The driver repeats a whole reading, so a single call need not wait long. */
@@ -42,6 +46,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private final String adminToken;
     private final Map<String, NodeReader> nodes = new HashMap<>();
     private final Set<String> namespaces = new HashSet<>();
+    private final ClusterSampler sampler = new ClusterSampler(this::connect);
 
     /**
      * Connects to nobody yet.
@@ -55,17 +60,17 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     private NodeReader reader(String address) {
-        return nodes.computeIfAbsent(
+        return nodes.computeIfAbsent(address, this::connect);
+    }
+
+    private NodeReader connect(String address) {
+        ServerAddress url = new ServerAddress("http://" + address, contextPath);
+        LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
+        return new NodeReader(
                 address,
-                key -> {
-                    ServerAddress url = new ServerAddress("http://" + key, contextPath);
-                    LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
-                    return new NodeReader(
-                            key,
-                            new LiveServer(url, Credentials.NONE, PATIENCE),
-                            server,
-                            new AdminClient(server, adminToken));
-                });
+                new LiveServer(url, Credentials.NONE, PATIENCE),
+                server,
+                new AdminClient(server, adminToken));
     }
 
     /** Every failure names its server. */
@@ -89,7 +94,9 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public Inventory inventory(String address) throws IOException {
-        return at(address, node -> InventoryReader.read(node.server(), namespaces));
+        return at(
+                address,
+                node -> InventoryReader.read(node.server(), namespaces, sampler::sampleFrom));
     }
 
     @Override
@@ -169,10 +176,60 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
-    public void close() {
-        for (NodeReader node : nodes.values()) {
-            node.anonymous().close();
-            node.server().close();
+    public void storeChecksOn(String address) throws IOException {
+        ServerCall call =
+                ServerCall.of("PUT", SWITCHES).inQuery("entry", "check").inQuery("value", "true");
+        at(address, node -> ok(node.server().once(call)));
+    }
+
+    @Override
+    public Fingerprint fingerprint(String address, boolean withConfigs)
+            throws IOException, InterruptedException {
+        NodeReader node = reader(address);
+        try {
+            return new FingerprintReader(node.anonymous(), node.server()).read(withConfigs);
+        } catch (IOException e) {
+            throw new IOException(address + ": " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public void routeConfigWrites(String member, boolean toCompanion) throws IOException {
+        at(
+                member,
+                node ->
+                        node.admin()
+                                .post(
+                                        "/upstream",
+                                        Map.of("writes", toCompanion ? "companion" : "auto")));
+    }
+
+    @Override
+    public void requestSnapshot(String nacos) throws IOException {
+        Member leader = Member.parse(nacos).orElseThrow();
+        Map<String, String> order =
+                Map.of(
+                        "groupId",
+                        NodeReader.GROUP_OF_RECORDS,
+                        "command",
+                        "doSnapshot",
+                        "value",
+                        leader.host() + ":" + (leader.port() - 1_000));
+        ServerCall call =
+                ServerCall.of("POST", "/v1/core/ops/raft")
+                        .jsonBody(JsonMapper.shared().writeValueAsString(order));
+        at(nacos, node -> ok(node.server().once(call)));
+    }
+
+    @Override
+    public Reading observe(List<String> addresses, List<Canary> canaries)
+            throws InterruptedException {
+        return sampler.read(addresses, canaries);
+    }
+
+    @Override
+    public void close() {
+        sampler.close();
+        nodes.values().forEach(NodeReader::close);
     }
 }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
@@ -9,19 +11,22 @@ import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.migrate.ParameterCheck;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a server's persistent records, and the ephemeral instances that it lists to clients. */
@@ -45,8 +50,11 @@ final class InventoryReader {
      * Reads one server.
      *
      * @param namespaces those seen at any server so far, which this one may not list; grows
+     * @param listed takes the keys of all its services
      */
-    static Inventory read(LiveServer server, Set<String> namespaces) throws IOException {
+    static Inventory read(
+            LiveServer server, Set<String> namespaces, Consumer<List<ServiceKey>> listed)
+            throws IOException {
         LiveRegistry registry = LiveRegistry.connect(server, namespaces, PARALLEL);
         RegistryTable records =
                 RegistryTable.of(
@@ -56,44 +64,63 @@ final class InventoryReader {
         List<ServiceKey> services =
                 registry.serviceKeys().stream().filter(key -> !isCanary(key)).toList();
         services.forEach(key -> namespaces.add(key.namespace()));
+        listed.accept(services);
+        Map<InstanceKey, Host> hosts = hosts(server, services);
+        Set<String> overLimits = new HashSet<>();
+        hosts.forEach(
+                (key, host) ->
+                        ParameterCheck.refusal(
+                                        key.service(),
+                                        host.clusterName(),
+                                        host.ip(),
+                                        requireNonNullElse(host.metadata(), Map.of()))
+                                .ifPresent(why -> overLimits.add(key.toString())));
         return new Inventory(
-                records, registry.kind().hidesEmptyClusters(), ephemeral(server, services));
+                records, registry.kind().hidesEmptyClusters(), ephemeral(hosts), overLimits);
     }
 
     private static boolean isCanary(ServiceKey service) {
         return service.group().equals(Canary.GROUP);
     }
 
-    private static Set<String> ephemeral(LiveServer server, List<ServiceKey> services)
+    /** The healthy ephemeral instances that a client would get. */
+    static Set<String> ephemeral(LiveServer server, List<ServiceKey> services) throws IOException {
+        return ephemeral(hosts(server, services));
+    }
+
+    private static Set<String> ephemeral(Map<InstanceKey, Host> hosts) {
+        return hosts.entrySet().stream()
+                .filter(host -> host.getValue().ephemeral() && host.getValue().healthy())
+                .map(host -> host.getKey().toString())
+                .collect(Collectors.toSet());
+    }
+
+    /** The instances of these services. */
+    private static Map<InstanceKey, Host> hosts(LiveServer server, List<ServiceKey> services)
             throws IOException {
-        List<Callable<List<String>>> readings =
-                services.stream()
-                        .map(key -> (Callable<List<String>>) () -> ephemeral(server, key))
-                        .toList();
         ExecutorService threads = Executors.newFixedThreadPool(PARALLEL);
         try {
-            Set<String> all = new HashSet<>();
-            for (Future<List<String>> reading : readings.stream().map(threads::submit).toList()) {
-                all.addAll(reading.get());
+            List<Future<List<Host>>> readings =
+                    services.stream().map(key -> threads.submit(() -> hosts(server, key))).toList();
+            Map<InstanceKey, Host> all = new HashMap<>();
+            for (int i = 0; i < services.size(); i++) {
+                for (Host host : readings.get(i).get()) {
+                    all.put(
+                            new InstanceKey(
+                                    services.get(i), host.ip(), host.port(), host.clusterName()),
+                            host);
+                }
             }
             return all;
         } catch (ExecutionException e) {
-            throw new IOException(e.getCause() == null ? "" : e.getCause().getMessage(), e);
+            throw new IOException(
+                    e.getCause() == null ? "" : e.getCause().getMessage(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } finally {
             threads.shutdownNow();
         }
-    }
-
-    private static List<String> ephemeral(LiveServer server, ServiceKey service)
-            throws IOException {
-        return hosts(server, service).stream()
-                .filter(host -> host.ephemeral() && host.healthy())
-                .map(host -> new InstanceKey(service, host.ip(), host.port(), host.clusterName()))
-                .map(InstanceKey::toString)
-                .toList();
     }
 
     /** The instances that a client would get. */

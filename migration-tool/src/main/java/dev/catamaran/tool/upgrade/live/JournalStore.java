@@ -12,7 +12,12 @@ import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.JobStore;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.watch.Event;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +50,8 @@ record JournalStore(
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final String PROGRESS = "progress.json";
+    private static final String FINGERPRINT = "fingerprint.json";
+    private static final String TIMELINE = "timeline.jsonl";
 
     /** Counts the saves of a job, which tells the newer of two copies. */
     private static final String REVISION = "revision";
@@ -140,6 +147,46 @@ record JournalStore(
 
     private Path baselineFile() {
         return folder.resolve("baseline.json");
+    }
+
+    @Override
+    public void saveFingerprint(Fingerprint fingerprint) throws IOException {
+        DurableFiles.replace(folder.resolve(FINGERPRINT), JSON.writeValueAsBytes(fingerprint));
+    }
+
+    @Override
+    public Fingerprint fingerprint() throws IOException {
+        Path file = folder.resolve(FINGERPRINT);
+        try {
+            return Files.exists(file)
+                    ? JSON.readValue(Files.readAllBytes(file), Fingerprint.class)
+                    : Fingerprint.NONE;
+        } catch (JacksonException e) {
+            throw new IOException(file + " is damaged. Go on with --take-over", e);
+        }
+    }
+
+    @Override
+    public void append(Event event) throws IOException {
+        // the line break comes first, so that a line that a kill tore off spoils no other
+        try (OutputStream out = new FileOutputStream(folder.resolve(TIMELINE).toFile(), true)) {
+            out.write(("\n" + JSON.writeValueAsString(event)).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** The timeline of all runs of the job. */
+    List<Event> timeline() throws IOException {
+        Path file = folder.resolve(TIMELINE);
+        List<Event> events = new ArrayList<>();
+        byte[] text = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        for (String line : new String(text, StandardCharsets.UTF_8).lines().toList()) {
+            try {
+                events.add(JSON.readValue(line, Event.class));
+            } catch (JacksonException emptyOrTorn) {
+                // see append
+            }
+        }
+        return events;
     }
 
     @Override

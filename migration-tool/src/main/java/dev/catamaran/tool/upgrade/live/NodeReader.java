@@ -30,13 +30,14 @@ import tools.jackson.databind.JsonNode;
  */
 record NodeReader(String address, LiveServer anonymous, LiveServer server, AdminClient admin) {
 
+    static final String GROUP_OF_RECORDS = "naming_persistent_service";
+
     /** The groups of Nacos 1.4, for persistent records and for embedded storage. */
-    private static final List<String> GROUPS_OF_1X =
-            List.of("naming_persistent_service", "nacos_config");
+    private static final List<String> GROUPS_OF_1X = List.of(GROUP_OF_RECORDS, "nacos_config");
 
     record Listed(String address, String state) {}
 
-    record Legacy(String rules, int heldBackCount) {}
+    record Legacy(String rules, int heldBackCount, boolean awaitsSnapshot) {}
 
     record Raft(List<Group> groups) {}
 
@@ -66,7 +67,7 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         }
     }
 
-    private static boolean isNobody(@Nullable Throwable failure) {
+    static boolean isNobody(@Nullable Throwable failure) {
         return failure != null
                 && (failure instanceof ConnectException
                         || failure instanceof ConnectTimeoutException
@@ -110,7 +111,7 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         if (software == Software.NACOS_1) {
             // its status covers the store in use; a 1.4 on the legacy raft has an idle group
             leaders.keySet().retainAll(GROUPS_OF_1X);
-            leaders.remove(GROUPS_OF_1X.get(0), "");
+            leaders.remove(GROUP_OF_RECORDS, "");
             if (leaders.isEmpty() && self.at("/naming/state").asString("").equals("LEADER")) {
                 leaders.put(NodeState.LEGACY_GROUP, address);
             }
@@ -130,7 +131,7 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         MemberStatus status = admin.status();
         List<String> problems = new ArrayList<>(status.faults());
         Map<String, String> leaders = new TreeMap<>();
-        boolean followsNacos14 = false;
+        Legacy legacy = new Legacy("", 0, false);
         if (status.phase().equals(Phase.FINALIZED.name())) {
             leaders.putAll(status.leaders().getOrDefault("jraft", Map.of()));
             for (Group group : admin.get("/raft", Raft.class).groups()) {
@@ -143,8 +144,10 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
             status.leaders().getOrDefault("legacy", Map.of()).values().stream()
                     .filter(leader -> !leader.isEmpty())
                     .forEach(leader -> leaders.put(NodeState.LEGACY_GROUP, leader));
-            Legacy legacy = admin.get("/legacy", Legacy.class);
-            followsNacos14 = legacy.rules().equals("left");
+            legacy = admin.get("/legacy", Legacy.class);
+            if (legacy.awaitsSnapshot()) {
+                problems.add(0, "it waits for a snapshot from the Nacos leader");
+            }
             if (legacy.heldBackCount() > 0) {
                 problems.add(
                         "it keeps %d records that its leader lacks; see /catamaran/v1/legacy"
@@ -165,7 +168,8 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
                                 status.phase(),
                                 Optional.of(status.holdReason()).filter(reason -> status.held()),
                                 wayBackProblem(status),
-                                followsNacos14)));
+                                legacy.rules(),
+                                legacy.awaitsSnapshot())));
     }
 
     private static Optional<String> wayBackProblem(MemberStatus status) {
@@ -192,5 +196,10 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
 
     private JsonNode get(String path) throws IOException {
         return server.once(ServerCall.of("GET", path)).json();
+    }
+
+    void close() {
+        anonymous.close();
+        server.close();
     }
 }

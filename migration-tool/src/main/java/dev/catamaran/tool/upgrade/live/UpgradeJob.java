@@ -8,16 +8,17 @@ import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.LeaseKeeper;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.upgrade.Admission;
-import dev.catamaran.tool.upgrade.CommandRunner;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +46,13 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
     private static final String FOLDER = "folder";
     private static final int MAX_UNFINISHED = 10_000;
 
-    /** How a run ended, and where its report is. */
-    public record Ending(String job, Driver.Result result, Optional<Path> report) {}
+    /**
+     * How a run ended, and where its report is.
+     *
+     * @param harm what the watcher took for harm, in any run of the job
+     */
+    public record Ending(
+            String job, Driver.Result result, Optional<Path> report, List<String> harm) {}
 
     /**
      * This cluster's unfinished job.
@@ -83,8 +89,26 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         return String.join(",", new TreeSet<>(observer.file().addresses()));
     }
 
-    /** Decides from the cluster and the unfinished job where a run begins; writes nothing. */
+    /**
+     * Decides from the cluster and the unfinished job where a run begins, without a check of the
+     * nodes.
+     */
     public JobProgress admit(Optional<Job> unfinished, boolean rollback, boolean takeOver)
+            throws IOException, StepFailedException, InterruptedException {
+        return admit(unfinished, rollback, takeOver, (name, address) -> {}, Set.of());
+    }
+
+    /**
+     * The same, and a new upgrade begins with the platform's check. No server is changed.
+     *
+     * @param accepted the settings whose loss the operator accepts
+     */
+    public JobProgress admit(
+            Optional<Job> unfinished,
+            boolean rollback,
+            boolean takeOver,
+            Platform platform,
+            Set<String> accepted)
             throws IOException, StepFailedException, InterruptedException {
         Optional<Admission.Unfinished> known = Optional.empty();
         if (unfinished.isPresent()) {
@@ -95,7 +119,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         }
         observer.log().accept("checking the cluster");
         Admission admission = new Admission(observer, known, takeOver);
-        return rollback ? admission.rollback() : admission.upgrade();
+        return rollback ? admission.rollback() : admission.upgrade(platform, accepted);
     }
 
     /**
@@ -108,7 +132,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
             Journal journal,
             Optional<Job> unfinished,
             JobProgress progress,
-            Function<Path, CommandRunner> commands,
+            Function<Path, Platform> commands,
             Driver.Options options)
             throws IOException, StepFailedException {
         boolean resumes = unfinished.isPresent() && !options.takeOver();
@@ -124,13 +148,21 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                     .finish(JobState.DONE, "", "taken over by job " + id);
         }
         observer.log().accept((resumes ? "resuming job " : "job ") + id + ", files in " + folder);
+        Platform platform = commands.apply(folder);
         Driver.Result result;
         try (LeaseKeeper lease = new LeaseKeeper(claim)) {
             lease.start();
-            result = new Driver(observer, commands.apply(folder), store, progress, options).run();
+            result = new Driver(observer, platform, store, progress, options).run();
         }
         finish(claim, result);
-        return new Ending(id, result, report(id, folder, result));
+        UpgradeReport report =
+                new UpgradeReport(
+                        id,
+                        observer.file().addresses(),
+                        result,
+                        store.timeline(),
+                        platform.leftBehind());
+        return new Ending(id, result, write(report, folder), report.harm());
     }
 
     private static Path folder(Job job) {
@@ -180,7 +212,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                     case UPGRADED, ROLLED_BACK -> JobState.DONE;
                     case PAUSED, UNCONFIRMED, INTERRUPTED -> JobState.QUEUED;
                     case REFUSED -> JobState.REFUSED;
-                    case FAILED -> JobState.FAILED;
+                    case FAILED, UNDONE -> JobState.FAILED;
                 };
         String outcome = result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         try {
@@ -196,13 +228,10 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         }
     }
 
-    private Optional<Path> report(String id, Path folder, Driver.Result result) {
+    private Optional<Path> write(UpgradeReport report, Path folder) {
         Path page = folder.resolve("report.html");
         try {
-            Files.writeString(
-                    page,
-                    UpgradeReport.html(
-                            id, observer.file().addresses(), result, version, Instant.now()));
+            Files.writeString(page, report.html(version, Instant.now()));
             return Optional.of(page);
         } catch (IOException e) {
             observer.log().accept("the report cannot be written: " + e.getMessage());

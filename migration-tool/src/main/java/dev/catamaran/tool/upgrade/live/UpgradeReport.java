@@ -1,16 +1,33 @@
 package dev.catamaran.tool.upgrade.live;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
-/** A job as one HTML page that needs nothing from elsewhere. */
-public final class UpgradeReport {
+/**
+ * A job as one HTML page that needs nothing from elsewhere.
+ *
+ * @param leftBehind what the platform has put on the nodes
+ */
+public record UpgradeReport(
+        String job,
+        List<String> nodes,
+        Driver.Result result,
+        List<Event> events,
+        List<String> leftBehind) {
 
     private static final String STYLE =
             """
@@ -24,10 +41,14 @@ public final class UpgradeReport {
             th,td{padding:.3em .6em;border-bottom:1px solid #e3e8ee;text-align:left;
             vertical-align:top;white-space:nowrap}
             td:last-child{white-space:pre-wrap;min-width:20em}th{background:#f5f7fa}
-            .note{color:#5a6675}
+            .note{color:#5a6675}.harm td,.stop td{background:#fbe3e1}
+            .disturbance td,.undo td{background:#fdf3dd}.pending td{color:#5a6675}
+            svg{width:100%;height:auto;font-size:12px}
             """;
 
-    private UpgradeReport() {}
+    /** A row of the timeline; its kind is a style class. */
+    private record Row(
+            long atMs, String kind, String what, String node, String took, String text) {}
 
     /** The outcome in one sentence. */
     public static String headline(Driver.Result result) {
@@ -39,22 +60,49 @@ public final class UpgradeReport {
             case UNCONFIRMED -> "Paused in JRAFT: FINALIZED cannot be undone, and needs your yes.";
             case REFUSED -> "Refused before any server was changed.";
             case FAILED -> "Stopped at " + next + ".";
+            case UNDONE -> "Stopped at " + next + ", which was undone.";
             case INTERRUPTED -> "Interrupted at " + next + ".";
         };
     }
 
-    static String html(
-            String job, List<String> nodes, Driver.Result result, String version, Instant now) {
-        JobProgress progress = result.progress();
-        String mood =
-                switch (result.outcome()) {
-                    case UPGRADED, ROLLED_BACK -> "good";
-                    case FAILED, REFUSED -> "bad";
-                    case PAUSED, UNCONFIRMED, INTERRUPTED -> "open";
-                };
-        StringBuilder pending = new StringBuilder();
-        for (Step step : progress.remaining()) {
-            pending.append(row(step.name(), "", "", "", "not done: " + step.title()));
+    List<String> harm() {
+        return events.stream()
+                .filter(event -> event.kind() == Event.Kind.HARM)
+                .map(Event::text)
+                .toList();
+    }
+
+    /** Green only for an upgrade that ended without harm and without an undo. */
+    private String mood() {
+        boolean harmless =
+                events.stream()
+                        .noneMatch(
+                                event ->
+                                        event.kind() == Event.Kind.HARM
+                                                || event.kind() == Event.Kind.UNDO);
+        return switch (result.outcome()) {
+            case UPGRADED -> harmless ? "good" : "open";
+            case FAILED, REFUSED -> "bad";
+            case ROLLED_BACK, UNDONE, PAUSED, UNCONFIRMED, INTERRUPTED -> "open";
+        };
+    }
+
+    String html(String version, Instant now) {
+        List<String> verdict = new ArrayList<>();
+        if (!result.message().isEmpty()) {
+            verdict.add(result.message());
+        } else if (!harm().isEmpty()) {
+            verdict.add("There was harm on the way: " + harm().get(0));
+        } else if (result.outcome() == Driver.Outcome.ROLLED_BACK) {
+            result.progress().failures().stream()
+                    .reduce((first, last) -> last)
+                    .ifPresent(
+                            last ->
+                                    verdict.add(
+                                            "The last stop was at "
+                                                    + last.step()
+                                                    + ": "
+                                                    + last.summary()));
         }
         return """
         <!doctype html>
@@ -64,13 +112,15 @@ public final class UpgradeReport {
         <h1>Upgrade of %s</h1>
         <p class="note">Job %s. Written at %s by %s.</p>
         <p class="verdict %s"><b>%s</b>%s</p>
-        <h2>Steps</h2>
-        <p class="note">A step is done when every node is ready, canaries have passed through every
-        node, the nodes hold the same persistent records, and the instances from before it are
-        still there. Instances that are not have ended or were lost.</p>
         %s
-        <h2>Stops on the way</h2>
-        %s
+        <h2>Timeline</h2>
+        <p class="note">A step is done when every node is ready, passes canaries, behaves as before
+        and holds the same records. Instances from before it that no node has have ended or were
+        lost. A disturbance is too short to count as harm.</p>
+        <div class="table"><table><tr><th>Time (UTC)</th><th>What</th><th>Node</th><th>Took</th><th>Result</th></tr>
+        %s</table></div>
+        <h2>What remains</h2>
+        <ul>%s</ul>
         </body></html>
         """
                 .formatted(
@@ -80,44 +130,109 @@ public final class UpgradeReport {
                         escape(job),
                         now.truncatedTo(ChronoUnit.SECONDS),
                         escape(version),
-                        mood,
+                        mood(),
                         escape(headline(result)),
-                        result.message().isEmpty() ? "" : "\n" + escape(result.message()),
-                        table("Result", rows(progress.done()) + pending),
-                        progress.failures().isEmpty()
-                                ? "<p>None.</p>"
-                                : table("Why it stopped", rows(progress.failures())));
+                        verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
+                        InstanceChart.html(events),
+                        timeline().stream().map(UpgradeReport::html).collect(joining()),
+                        remains().stream()
+                                .map(line -> "<li>" + escape(line) + "</li>")
+                                .collect(joining("\n")));
     }
 
-    private static String table(String lastColumn, String rows) {
-        return ("<div class=\"table\"><table><tr><th>Step</th><th>Node</th><th>Began (UTC)</th>"
-                        + "<th>Took</th><th>%s</th></tr>\n%s</table></div>")
-                .formatted(lastColumn, rows);
-    }
-
-    private static String rows(List<StepResult> results) {
-        StringBuilder rows = new StringBuilder();
-        for (StepResult result : results) {
-            rows.append(
-                    row(
-                            result.step(),
-                            result.node(),
-                            Instant.ofEpochSecond(result.beganMs() / 1000)
-                                    .toString()
-                                    .replaceAll("[TZ]", " "),
-                            Duration.ofMillis(result.endedMs() - result.beganMs()).toSeconds()
-                                    + " s",
-                            result.summary()));
+    private List<Row> timeline() {
+        JobProgress progress = result.progress();
+        List<Row> rows = new ArrayList<>();
+        for (int i = 0; i < progress.done().size(); i++) {
+            StepResult done = progress.done().get(i);
+            rows.add(
+                    new Row(
+                            done.beganMs(),
+                            "done",
+                            done.step(),
+                            done.node(),
+                            took(done),
+                            progress.steps().get(i).title() + "\n" + done.summary()));
         }
-        return rows.toString();
+        for (StepResult failure : progress.failures()) {
+            rows.add(
+                    new Row(
+                            failure.beganMs(),
+                            "stop",
+                            failure.step() + " stopped",
+                            failure.node(),
+                            took(failure),
+                            failure.summary()));
+        }
+        for (Event event : events) {
+            if (event.kind() != Event.Kind.SAMPLE) {
+                String kind = event.kind().name().toLowerCase(Locale.ROOT);
+                rows.add(new Row(event.atMs(), kind, kind, "", "", event.text()));
+            }
+        }
+        rows.sort(Comparator.comparingLong(Row::atMs));
+        progress.remaining()
+                .forEach(
+                        step ->
+                                rows.add(
+                                        new Row(
+                                                0,
+                                                "pending",
+                                                step.name(),
+                                                "",
+                                                "",
+                                                "not done: " + step.title())));
+        return rows;
     }
 
-    private static String row(String... cells) {
-        StringBuilder row = new StringBuilder("<tr>");
-        for (String cell : cells) {
-            row.append("<td>").append(escape(cell)).append("</td>");
+    private static String took(StepResult step) {
+        return Duration.ofMillis(step.endedMs() - step.beganMs()).toSeconds() + " s";
+    }
+
+    private List<String> remains() {
+        JobProgress progress = result.progress();
+        List<Step> done = progress.steps().subList(0, progress.done().size());
+        List<String> remains = new ArrayList<>();
+        if (done.contains(Step.of(Step.Kind.BACKUP))) {
+            remains.add(
+                    "before.jsonl, beside this report, has the persistent records from before the"
+                            + " upgrade.");
         }
-        return row.append("</tr>\n").toString();
+        if (done.contains(Step.of(Step.Kind.SCHEMA))) {
+            remains.add(
+                    "The database keeps the columns and tables for Nacos 2.x; Nacos 1.x ignores"
+                            + " them.");
+        }
+        if (done.contains(Step.of(Step.Kind.COMPANION))
+                && !done.contains(Step.of(Step.Kind.STOP_COMPANION))) {
+            remains.add("The companion runs.");
+        }
+        if (!progress.paused().isEmpty()) {
+            remains.add(
+                    "The expiry checks of "
+                            + String.join(", ", progress.paused())
+                            + " may still be paused.");
+        }
+        if (!done.isEmpty()) {
+            remains.add(
+                    "The config history has rows of the canaries, in the group "
+                            + Canary.GROUP
+                            + ".");
+        }
+        remains.addAll(leftBehind);
+        return remains.isEmpty() ? List.of("Nothing.") : remains;
+    }
+
+    private static String html(Row row) {
+        String time =
+                row.atMs() == 0
+                        ? ""
+                        : Instant.ofEpochSecond(row.atMs() / 1000)
+                                .toString()
+                                .replaceAll("[TZ]", " ");
+        return Stream.of(time, row.what(), row.node(), row.took(), row.text())
+                .map(cell -> "<td>" + escape(cell) + "</td>")
+                .collect(joining("", "<tr class=\"" + row.kind() + "\">", "</tr>\n"));
     }
 
     private static String escape(String text) {

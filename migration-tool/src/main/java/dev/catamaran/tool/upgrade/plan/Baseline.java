@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -26,6 +27,14 @@ public record Baseline(Set<String> ephemeral, Set<String> persistent) {
         Set<String> common = new HashSet<>(nodes.stream().findFirst().map(part).orElse(Set.of()));
         nodes.forEach(node -> common.retainAll(part.apply(node)));
         return common;
+    }
+
+    /**
+     * How long persistent writes wait while the last Nacos 1.x server is replaced: a stop, a start
+     * and an election, and the time in which the members load the records.
+     */
+    public Duration writeGap() {
+        return Duration.ofSeconds(15).plusMillis(5L * persistent.size());
     }
 
     /** The part of this baseline that no node shows any more. */

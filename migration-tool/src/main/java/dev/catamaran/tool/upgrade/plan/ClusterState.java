@@ -19,6 +19,10 @@ public record ClusterState(List<NodeState> nodes) {
         return nodes.stream().filter(one -> one.runs(software)).map(NodeState::address).toList();
     }
 
+    public List<String> runningBesides(Software software, String address) {
+        return running(software).stream().filter(other -> !other.equals(address)).toList();
+    }
+
     public boolean anyMemberIn(Phase phase) {
         return nodes.stream().anyMatch(node -> node.phase().equals(phase.name()));
     }
@@ -64,7 +68,29 @@ public record ClusterState(List<NodeState> nodes) {
     public boolean awaitsNacosLeader() {
         return nodes.stream()
                 .flatMap(node -> node.member().stream())
-                .allMatch(NodeState.MemberState::followsNacos14);
+                .allMatch(member -> member.rules().equals("left"));
+    }
+
+    /** Whether every member that answers still runs the raft that Nacos 1.3 can join. */
+    public boolean sharesRaft() {
+        return nodes.stream()
+                .flatMap(node -> node.member().stream())
+                .allMatch(member -> member.rules().equals("shared"));
+    }
+
+    /** The Nacos 1.x server that the others of its kind follow. */
+    public Optional<String> nacosLeader() {
+        List<String> servers = running(Software.NACOS_1);
+        return servers.stream()
+                .flatMap(server -> node(server).leaders().values().stream())
+                .filter(servers::contains)
+                .findFirst();
+    }
+
+    public boolean awaitsSnapshot() {
+        return nodes.stream()
+                .flatMap(node -> node.member().stream())
+                .anyMatch(NodeState.MemberState::awaitsSnapshot);
     }
 
     public Optional<String> hold() {

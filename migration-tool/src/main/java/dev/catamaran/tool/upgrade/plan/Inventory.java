@@ -10,8 +10,13 @@ import java.util.stream.Collectors;
  * @param records its persistent records
  * @param hidesEmptyClusters whether it leaves out clusters without instances, as Nacos 2.x does
  * @param ephemeral its healthy ephemeral instances, each as the text of its key
+ * @param overLimits the instances that the parameter check of Nacos 2.3 would refuse
  */
-public record Inventory(RegistryTable records, boolean hidesEmptyClusters, Set<String> ephemeral) {
+public record Inventory(
+        RegistryTable records,
+        boolean hidesEmptyClusters,
+        Set<String> ephemeral,
+        Set<String> overLimits) {
 
     Set<String> persistent() {
         return records.entries().values().stream()

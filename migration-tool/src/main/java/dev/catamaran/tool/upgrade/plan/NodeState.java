@@ -30,13 +30,16 @@ public record NodeState(
      * @param phase a phase's name, or {@code UNKNOWN}
      * @param hold the reason, while an operator holds the cluster
      * @param wayBackProblem why Nacos 1.x is not yet known to find all records in its home
-     * @param followsNacos14 whether its 1.x store is the group that only Nacos 1.4 can lead
+     * @param rules those of its 1.x store: {@code shared} with Nacos 1.x, {@code left} in the group
+     *     that only Nacos 1.4 can lead, or others
+     * @param awaitsSnapshot whether it has no records until a Nacos leader takes a snapshot
      */
     public record MemberState(
             String phase,
             Optional<String> hold,
             Optional<String> wayBackProblem,
-            boolean followsNacos14) {}
+            String rules,
+            boolean awaitsSnapshot) {}
 
     /** A node that could not be read. */
     public static NodeState unread(String address, Software software, String why) {

@@ -64,9 +64,7 @@ public final class Planner {
             return Optional.of(
                     "which cannot be replaced one at a time; go to 1.4.1 or later first");
         }
-        if (minor == 3
-                && patch > 0
-                && !file.commands().containsKey(CommandName.PREPARE_CATAMARAN)) {
+        if (minor == 3 && patch > 0 && !file.has(CommandName.PREPARE_CATAMARAN)) {
             return Optional.of(
                     "whose files do not hold the records; add the command prepare-catamaran, as in"
                             + " the file that catamaran upgrade init writes");
@@ -77,10 +75,13 @@ public final class Planner {
     /** The steps from a ready cluster without obstacles to Nacos 2.x. */
     public static List<Step> upgrade(ClusterState cluster, UpgradeFile file) {
         List<Step> steps = new ArrayList<>(List.of(Step.of(Kind.PREFLIGHT), Step.of(Kind.BACKUP)));
-        if (file.commands().containsKey(CommandName.SCHEMA)) {
+        if (file.has(CommandName.SCHEMA)) {
             steps.add(Step.of(Kind.SCHEMA));
         }
         file.companion().ifPresent(companion -> steps.add(Step.of(Kind.COMPANION)));
+        if (file.has(CommandName.PROVE_NACOS2) && cluster.running(NACOS_2).isEmpty()) {
+            steps.add(Step.of(Kind.PROVE));
+        }
         int size = cluster.nodes().size();
         numbered(steps, Kind.CATAMARAN, size - cluster.running(NACOS_1).size() + 1, size);
         if (!cluster.anyMemberIn(Phase.FINALIZED)) {

@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One step of an upgrade or a rollback. A replacement has a number instead of an address, because
@@ -23,6 +24,7 @@ public record Step(Kind kind, int number) {
         BACKUP("export the persistent records and back up the database"),
         SCHEMA("add to the database what Nacos 2.x needs"),
         COMPANION("start the companion"),
+        PROVE("start each node's Nacos 2.x once, apart from the cluster"),
         CATAMARAN("replace a Nacos 1.x server with a member, the leader last"),
         MIRRORING("start the mirror into the 2.x store"),
         JRAFT("switch writes to the 2.x store"),
@@ -31,10 +33,12 @@ public record Step(Kind kind, int number) {
         NACOS2("replace a member with a Nacos 2.x server, the leader last"),
         STOP_COMPANION("stop the companion"),
         COMPARE("compare the records with those of the backup"),
-        BACK_TO_MIRRORING("switch writes back to the 1.x store"),
-        BACK_TO_LEGACY("stop the mirror"),
-        NACOS1("put Nacos 1.x back on one node"),
-        RESTORE("stop all members, copy the leader's records to every home, start Nacos 1.x");
+        BACK_TO_MIRRORING("roll back: switch writes back to the 1.x store"),
+        BACK_TO_LEGACY("roll back: stop the mirror"),
+        NACOS1("roll back: put Nacos 1.x back on one node"),
+        RESTORE(
+                "roll back: stop all members, copy the leader's records to every home, start Nacos"
+                        + " 1.x");
 
         private final String title;
 
@@ -70,7 +74,7 @@ public record Step(Kind kind, int number) {
             case COMPARE -> Set.of(NACOS_2);
             case RESTORE -> Set.of(NACOS_1);
             case STOP_COMPANION -> Set.of(NACOS_1, NACOS_2);
-            case PREFLIGHT, BACKUP, SCHEMA, COMPANION -> Set.of(NACOS_1, CATAMARAN, NACOS_2);
+            case PREFLIGHT, BACKUP, SCHEMA, COMPANION, PROVE -> Set.of(NACOS_1, CATAMARAN, NACOS_2);
         };
     }
 
@@ -79,7 +83,55 @@ public record Step(Kind kind, int number) {
         return kind.compareTo(Kind.CATAMARAN) >= 0 && kind.compareTo(Kind.NACOS2) <= 0;
     }
 
-    /** Its commands in their order; for a replacement, a stop, what comes between, and a start. */
+    /** Of a replacement, the commands that run while the old server still serves. */
+    public List<CommandName> beforeStop() {
+        return kind == Kind.CATAMARAN ? List.of(CommandName.BACKUP_RUNNING) : List.of();
+    }
+
+    /** Of a replacement, the command that stops the old server. */
+    public CommandName stop() {
+        return kind == Kind.CATAMARAN ? CommandName.STOP_NACOS1 : CommandName.STOP_CATAMARAN;
+    }
+
+    /** Of a replacement, the commands between the stop and the start. */
+    public List<CommandName> whileStopped() {
+        return switch (kind) {
+            case CATAMARAN -> List.of(CommandName.BACKUP_HOME, CommandName.PREPARE_CATAMARAN);
+            case NACOS2 -> List.of(CommandName.PREPARE_NACOS2);
+            default -> List.of(CommandName.PREPARE_NACOS1);
+        };
+    }
+
+    /** Of a replacement, the command that starts the new server. */
+    public CommandName start() {
+        return switch (kind) {
+            case CATAMARAN -> CommandName.START_CATAMARAN;
+            case NACOS2 -> CommandName.START_NACOS2;
+            default -> CommandName.START_NACOS1;
+        };
+    }
+
+    /**
+     * Whether the watcher sends canaries during this step, each of which adds to config history.
+     */
+    public boolean disturbsWrites() {
+        return switch (kind) {
+            case PREFLIGHT, BACKUP, COMPANION, PROVE, SOAK, FINALIZED, STOP_COMPANION, COMPARE ->
+                    false;
+            case SCHEMA,
+                    CATAMARAN,
+                    MIRRORING,
+                    JRAFT,
+                    NACOS2,
+                    BACK_TO_MIRRORING,
+                    BACK_TO_LEGACY,
+                    NACOS1,
+                    RESTORE ->
+                    true;
+        };
+    }
+
+    /** Its commands in their order. */
     public List<CommandName> commands() {
         return switch (kind) {
             case PREFLIGHT -> List.of(CommandName.CHECK_NODE);
@@ -87,22 +139,11 @@ public record Step(Kind kind, int number) {
             case SCHEMA -> List.of(CommandName.SCHEMA);
             case COMPANION -> List.of(CommandName.START_COMPANION);
             case STOP_COMPANION -> List.of(CommandName.STOP_COMPANION);
-            case CATAMARAN ->
-                    List.of(
-                            CommandName.STOP_NACOS1,
-                            CommandName.BACKUP_HOME,
-                            CommandName.PREPARE_CATAMARAN,
-                            CommandName.START_CATAMARAN);
-            case NACOS2 ->
-                    List.of(
-                            CommandName.STOP_CATAMARAN,
-                            CommandName.PREPARE_NACOS2,
-                            CommandName.START_NACOS2);
-            case NACOS1 ->
-                    List.of(
-                            CommandName.STOP_CATAMARAN,
-                            CommandName.PREPARE_NACOS1,
-                            CommandName.START_NACOS1);
+            case PROVE -> List.of(CommandName.PROVE_NACOS2);
+            case CATAMARAN, NACOS2, NACOS1 ->
+                    Stream.of(beforeStop(), List.of(stop()), whileStopped(), List.of(start()))
+                            .flatMap(List::stream)
+                            .toList();
             case RESTORE ->
                     List.of(
                             CommandName.CHECK_NODE,

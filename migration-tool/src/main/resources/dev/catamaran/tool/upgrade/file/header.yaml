@@ -10,6 +10,7 @@ nodes:
 companion: @COMPANION@
 
 context-path: @CONTEXT@
+on-harm: undo      # or stop
 soak: 10m          # in JRAFT, before FINALIZED
 settle: 30s        # after each replacement
 timeouts:

@@ -28,6 +28,7 @@ commands:
                    --nacos, /opt/nacos2, --address, "{address}"]
   start-nacos2: [ssh, -T, "{host}", sudo, systemctl, enable, --now, nacos2]
   stop-nacos2: [ssh, -T, "{host}", sudo, systemctl, disable, --now, nacos2]
+  prepare-return: [ssh, -T, "{host}", catamaran, upgrade, home, back-from-nacos2, /opt/nacos, --nacos, /opt/nacos2]
 
   # for the rollback
   pack-records: [ssh, -T, "{host}", catamaran, upgrade, home, pack, /opt/nacos]

@@ -88,6 +88,16 @@ class UpgradeFileReaderTest {
                     stop-catamaran: [x] | stop-catamaran: [] | line 12, commands.stop-catamaran: expected a list
                     stop-catamaran: [x] | stop-catamaran: [x | from line 12
                     pack-records: [x] | # gone | line 9, commands: the key pack-records is missing
+                    "{host}" | "{HOST}" | line 10, commands.stop-nacos1: {HOST} would not be filled in. Write {host}
+                    "{host}" | "{ host }" | { host } would not be filled in
+                    host: b | host: ~ | line 3, nodes.host: the variable has no value
+                    host: b | <<: {user: x} | line 3, nodes.<<: merge keys are not supported
+                    soak: 2h | soak：2h | Replace ： in line 6
+                    ssh, "{host}", | ssh，"{host}"， | Replace ， in line 10
+                    "{host}" | “{host}” | Replace “ in line 10
+                    soak: 2h | on-harm: ignore | line 6, on-harm: write stop or undo
+                    soak: 2h | nacos2: a.tar.gz | line 6, nacos2: this key belongs to platform: hosts
+                    soak: 2h | platform: hosts | line 9, commands: this key belongs to platform: commands
                     """)
     void aMistakeIsNamedWithItsLineAndKey(String right, String wrong, String message) {
         int at = FILE.indexOf(right);
@@ -109,6 +119,12 @@ class UpgradeFileReaderTest {
         Files.writeString(saved, FILE.replace("\n", "\r\n"), Charset.forName(encoding));
 
         assertThat(UpgradeFileReader.read(saved)).isEqualTo(UpgradeFileReader.parse("u", FILE));
+    }
+
+    @Test
+    void onlyAFileThatSaysSoUndoesHarm() throws Exception {
+        assertThat(UpgradeFileReader.parse("u", FILE).undoesHarm()).isFalse();
+        assertThat(UpgradeFileReader.parse("u", FILE + "on-harm: undo").undoesHarm()).isTrue();
     }
 
     @Test

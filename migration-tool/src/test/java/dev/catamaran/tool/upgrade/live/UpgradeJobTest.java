@@ -9,10 +9,10 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
-import dev.catamaran.tool.upgrade.CommandRunner;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import java.nio.file.Path;
@@ -29,14 +29,13 @@ class UpgradeJobTest {
     @TempDir Path folder;
 
     private final Observer observer = new Simulation(1).observer();
-    private final CommandRunner commands = (CommandRunner) observer.cluster();
+    private final Platform commands = (Platform) observer.cluster();
 
     private UpgradeJob job() {
         return new UpgradeJob(observer, folder.resolve("upgrade.yaml"), folder, "catamaran 1");
     }
 
-    private UpgradeJob.Ending run(
-            Journal journal, String until, boolean takeOver, CommandRunner runner)
+    private UpgradeJob.Ending run(Journal journal, String until, boolean takeOver, Platform runner)
             throws Exception {
         Optional<Job> unfinished = job().unfinished(journal);
         return job().run(

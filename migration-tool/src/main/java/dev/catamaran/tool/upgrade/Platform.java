@@ -1,0 +1,48 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How servers are inspected, stopped and started where they run. Steps, gates and undo are the same
+ * on every platform.
+ */
+public interface Platform {
+
+    /**
+     * Runs a command for the node or companion at an address, and returns when it has ended. The
+     * output of {@code pack-records} is kept, as the input of each later {@code unpack-records}.
+     *
+     * @throws StepFailedException if it fails or hangs, with its output
+     */
+    void run(CommandName name, String address) throws StepFailedException, InterruptedException;
+
+    /**
+     * Finds all that would stop the upgrade on the nodes. Must not change a server.
+     *
+     * @param instances how many instances the cluster holds
+     * @param accepted the settings whose loss the operator accepts
+     */
+    default CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
+            throws InterruptedException {
+        return CheckResult.NOTHING;
+    }
+
+    /**
+     * The end of a server's log, if its process has ended since this command started it. Empty if
+     * it runs, or if that is unknown. Called from another thread than {@link #run}.
+     */
+    default Optional<String> logIfEnded(CommandName start, String address)
+            throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /** What the platform leaves on the nodes, for the report. */
+    default List<String> leftBehind() {
+        return List.of();
+    }
+}

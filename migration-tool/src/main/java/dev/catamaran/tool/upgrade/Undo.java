@@ -1,0 +1,118 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.UndoPlan;
+import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes back the current step after it failed or did harm. Like a step, it can be entered again
+ * after a kill.
+ */
+record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Watcher watcher) {
+
+    /** The mark with the cause, from the decision to undo until the undo has ended. */
+    static final String CAUSE = "undoing";
+
+    /**
+     * The end of an undo.
+     *
+     * @param complete whether the cluster is as it was before the step
+     */
+    record Result(boolean complete, String text) {}
+
+    /** Whether the step has changed anything that can be taken back. */
+    boolean applies(Step step) {
+        return switch (step.kind()) {
+            case CATAMARAN, NACOS2 ->
+                    job.mark(JobProgress.NODE)
+                            .filter(node -> job.hasRun(step.stop(), node))
+                            .isPresent();
+            case MIRRORING, JRAFT -> job.mark(JobProgress.ORDERED).isPresent();
+            default -> false;
+        };
+    }
+
+    Result run(Step step, String cause)
+            throws IOException, StepFailedException, InterruptedException {
+        watcher.disarm();
+        job.setMark(CAUSE, cause);
+        Result result =
+                switch (step.kind()) {
+                    case MIRRORING -> moveBack(step, Phase.LEGACY);
+                    case JRAFT -> moveBack(step, Phase.MIRRORING);
+                    default -> putBack(step, job.mark(JobProgress.NODE).orElseThrow());
+                };
+        watcher.record(Event.Kind.UNDO, result.text());
+        return result;
+    }
+
+    private void announce(Step step, String how) {
+        String text = "undoing " + step.name() + ": " + how;
+        observer.log().accept("  " + text);
+        watcher.record(Event.Kind.UNDO, text);
+    }
+
+    private Result moveBack(Step step, Phase to) throws StepFailedException, InterruptedException {
+        announce(step, "the members go back to " + to);
+        phases.moveTo(to, Phase.LEGACY);
+        return new Result(true, "The step was undone: the members are in " + to + " again.");
+    }
+
+    private Result putBack(Step step, String node)
+            throws IOException, StepFailedException, InterruptedException {
+        boolean toNacos1 = step.kind() == Step.Kind.CATAMARAN;
+        Software old = toNacos1 ? Software.NACOS_1 : Software.CATAMARAN;
+        Software harmful = toNacos1 ? Software.CATAMARAN : Software.NACOS_2;
+        CommandName stop = toNacos1 ? CommandName.STOP_CATAMARAN : CommandName.STOP_NACOS2;
+        CommandName start = toNacos1 ? CommandName.START_NACOS1 : CommandName.START_CATAMARAN;
+        Optional<String> obstacle = UndoPlan.obstacle(observer.state(), node, harmful);
+        if (obstacle.isPresent() && !job.hasRun(stop, node)) {
+            return new Result(false, "The step was not undone: " + obstacle.get() + ".");
+        }
+        announce(step, "stopping " + harmful.title() + " at " + node);
+        watcher.expect(new Expectation(Optional.of(node), Duration.ZERO));
+        ExpiryPause pause = new ExpiryPause(observer, job);
+        pause.begin(observer.state().runningBesides(Software.NACOS_1, node));
+        job.stop(stop, node, harmful);
+        Optional<String> noReturn =
+                job.hasBegun(start, node)
+                        ? Optional.empty()
+                        : UndoPlan.whyNoReturn(
+                                step,
+                                observer.state(),
+                                observer.file(),
+                                job.mark(JobProgress.ANSWERED).isPresent());
+        if (noReturn.isPresent()) {
+            job.forget(List.of(stop, step.start()), node);
+            return new Result(
+                    false,
+                    "%s at %s was stopped, and the other nodes serve without it. %s."
+                            .formatted(harmful.title(), node, noReturn.get()));
+        }
+        if (!toNacos1) {
+            job.once(CommandName.PREPARE_RETURN, node);
+        } else if (!job.hasBegun(start, node) && !UndoPlan.mustLead(observer.state())) {
+            job.once(CommandName.PREPARE_NACOS1, node);
+        }
+        Observer.Check answers = job.answersAs(old, node);
+        job.start(start, step.stop(), node, answers);
+        job.awaitStart(start, node, answers);
+        gate.awaitReady(step);
+        watcher.expect(Expectation.CALM);
+        gate.settle(step);
+        pause.end();
+        if (toNacos1) {
+            gate.routeConfigWrites(false);
+        }
+        return new Result(
+                true, "The step was undone: %s runs %s again.".formatted(node, old.title()));
+    }
+}

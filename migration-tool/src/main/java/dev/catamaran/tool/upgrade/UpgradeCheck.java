@@ -1,0 +1,104 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds everything that can be known before the first change, and changes no server. */
+public record UpgradeCheck(Observer observer, Platform platform) {
+
+    /** Long enough for a write in flight or an election, short enough for a mistyped address. */
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    /**
+     * Checks the cluster and the nodes.
+     *
+     * @param accepted the settings whose loss the operator accepts
+     */
+    public CheckResult run(Set<String> accepted) throws StepFailedException, InterruptedException {
+        Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
+        List<Finding> findings = new ArrayList<>();
+        List<ClusterState> states = new ArrayList<>();
+        observer.poll(
+                        "a healthy cluster",
+                        limit,
+                        () -> {
+                            states.add(0, observer.state());
+                            return states.get(0).unready(Step.of(Step.Kind.PREFLIGHT).allowed());
+                        })
+                .forEach(
+                        problem ->
+                                findings.add(
+                                        new Finding(
+                                                "",
+                                                "cluster-unhealthy",
+                                                problem,
+                                                "correct the file or the login, or repair what"
+                                                        + " catamaran doctor reports")));
+        ClusterState cluster = states.get(0);
+        boolean healthy = findings.isEmpty();
+        Optional<Inventory> inventory = Optional.empty();
+        try {
+            inventory =
+                    Optional.of(observer.cluster().inventory(observer.file().addresses().get(0)));
+        } catch (IOException e) {
+            // it may be a passing failure, which the repeated readings below tell
+        }
+        if (healthy) {
+            boolean readable = inventory.isPresent();
+            observer
+                    .poll(
+                            "equal records",
+                            limit,
+                            observer.agreement(Baseline.EMPTY, reading -> List.of()))
+                    .stream()
+                    .findFirst()
+                    .ifPresent(
+                            problem ->
+                                    findings.add(
+                                            new Finding(
+                                                    "",
+                                                    readable
+                                                            ? "records-differ"
+                                                            : "cluster-unreadable",
+                                                    problem,
+                                                    !readable
+                                                            ? "give the driver an admin's login"
+                                                            : "compare the nodes with catamaran"
+                                                                  + " verify, and register what is"
+                                                                  + " missing again")));
+        }
+        for (String obstacle : Planner.obstacles(cluster, observer.file())) {
+            findings.add(
+                    new Finding(
+                            "", "no-way", obstacle, "remove this obstacle, or see catamaran plan"));
+        }
+        int instances =
+                inventory
+                        .map(all -> all.ephemeral().size() + all.records().instanceCount())
+                        .orElse(0);
+        List<String> notes = inventory.map(UpgradeCheck::parameterCheckNote).orElse(List.of());
+        return new CheckResult(findings, notes).and(platform.check(cluster, instances, accepted));
+    }
+
+    private static List<String> parameterCheckNote(Inventory inventory) {
+        Set<String> over = inventory.overLimits();
+        return over.isEmpty()
+                ? List.of()
+                : List.of(
+                        ("The parameter check of Nacos 2.3 would refuse %d instances (%s), so it"
+                                        + " stays off: nacos.core.param.check.enabled=false.")
+                                .formatted(over.size(), Baseline.some(over)));
+    }
+}

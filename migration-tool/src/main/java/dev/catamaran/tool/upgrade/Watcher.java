@@ -1,0 +1,240 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import dev.catamaran.tool.upgrade.watch.Reading;
+import dev.catamaran.tool.upgrade.watch.Symptom;
+import dev.catamaran.tool.upgrade.watch.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the cluster as a client does, beside the driver's thread, and writes the job's timeline.
+ * Harm ends the driver's next wait.
+ */
+final class Watcher implements Observer.Alarm {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** A sample that equals the last one is recorded only this often. */
+    private static final long SAMPLE_REPEAT_MS = 60_000;
+
+    /** An instance that differs for a shorter time is an update on its way. */
+    private static final Duration REPLICATION = Duration.ofSeconds(4);
+
+    private record Started(CommandName command, String address) {}
+
+    private final Observer observer;
+    private final Platform platform;
+    private final JobStore store;
+
+    private volatile Expectation expected = Expectation.CALM;
+    private volatile boolean armed;
+    private volatile boolean sendsCanaries;
+    private volatile @Nullable Started started;
+    private volatile String unmet = "";
+    private volatile String ended = "";
+
+    // guarded by this
+    private Verdict verdict = Verdict.HEALTHY;
+    private List<String> harm = List.of();
+    private final Map<String, Duration> longestGaps = new TreeMap<>();
+    private Event lastSample = Event.of(0, Event.Kind.SAMPLE, "");
+    private @Nullable Runnable stop;
+
+    Watcher(Observer observer, Platform platform, JobStore store) {
+        this.observer = observer;
+        this.platform = platform;
+        this.store = store;
+    }
+
+    /**
+     * Watches from now on, as a new step begins.
+     *
+     * @param stopsTheStep whether harm ends the step; otherwise it is only recorded
+     * @param withCanaries whether every reading also writes through every node
+     */
+    synchronized void watch(boolean stopsTheStep, boolean withCanaries) {
+        armed = stopsTheStep;
+        sendsCanaries = withCanaries;
+        expected = Expectation.CALM;
+        started = null;
+        longestGaps.clear();
+        if (stop == null) {
+            stop = observer.ticker().repeat(INTERVAL, this::read);
+        }
+    }
+
+    void expect(Expectation disturbance) {
+        expected = disturbance;
+    }
+
+    /** Lets the end of this server's process fail the step. */
+    void follow(CommandName start, String address) {
+        started = new Started(start, address);
+    }
+
+    void unfollow() {
+        started = null;
+    }
+
+    /** Harm no longer ends a wait, so that an undo can run. */
+    void disarm() {
+        armed = false;
+        unfollow();
+    }
+
+    /** Returns when no canary is under way any more. */
+    void close() {
+        Runnable running;
+        synchronized (this) {
+            running = stop;
+            stop = null;
+        }
+        disarm();
+        if (running != null) {
+            running.run();
+            synchronized (this) {
+                recordDisturbances(List.copyOf(verdict.episodes().values()));
+                verdict = Verdict.HEALTHY;
+            }
+        }
+    }
+
+    @Override
+    public synchronized void raise() throws StepFailedException {
+        if (started != null && !ended.isEmpty()) {
+            throw new StepFailedException(ended);
+        }
+        if (armed && !harm.isEmpty()) {
+            throw new StepFailedException("the cluster took harm", harm);
+        }
+    }
+
+    @Override
+    public void waitingFor(String check) {
+        unmet = check;
+    }
+
+    /** The check that the driver is waiting for; empty if there is none. */
+    String unmet() {
+        return unmet;
+    }
+
+    /** For how long canaries failed in this step; empty if none did. */
+    synchronized String gaps() {
+        return longestGaps.entrySet().stream()
+                .map(
+                        gap ->
+                                "; %s waited or failed for about %d s"
+                                        .formatted(
+                                                gap.getKey(),
+                                                gap.getValue().plus(INTERVAL).toSeconds()))
+                .collect(Collectors.joining());
+    }
+
+    private void read() {
+        try {
+            Started followed = started;
+            if (followed != null && ended.isEmpty()) {
+                ended =
+                        platform.logIfEnded(followed.command(), followed.address())
+                                .filter(log -> followed.equals(started))
+                                .map(
+                                        log ->
+                                                "the server at %s ended after %s. The end of its log:\n%s"
+                                                        .formatted(
+                                                                followed.address(),
+                                                                followed.command().key(),
+                                                                log))
+                                .orElse("");
+            }
+            // taken first, so that a slow reading is judged by the step that it began in
+            Expectation during = expected;
+            judge(observer.cluster().observe(observer.file().addresses(), canaries()), during);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private List<Canary> canaries() {
+        return sendsCanaries ? Canary.ofWatcher(observer.file()) : List.of();
+    }
+
+    private synchronized void judge(Reading reading, Expectation during) {
+        long now = observer.ticker().nowMs();
+        Verdict earlier = verdict;
+        verdict = earlier.after(reading, now, during);
+        recordDisturbances(verdict.endedSince(earlier));
+        for (Verdict.Episode episode : verdict.episodes().values()) {
+            if (episode.symptom().kind() == Symptom.Kind.FAILED_WRITE) {
+                longestGaps.merge(
+                        episode.symptom().subject(),
+                        episode.length(),
+                        (one, other) -> one.compareTo(other) > 0 ? one : other);
+            }
+        }
+        Event sample =
+                new Event(
+                        now,
+                        Event.Kind.SAMPLE,
+                        "",
+                        reading.live().size(),
+                        reading.leastVisible().orElse(0));
+        if (sample.live() != lastSample.live()
+                || sample.visible() != lastSample.visible()
+                || now - lastSample.atMs() >= SAMPLE_REPEAT_MS) {
+            lastSample = sample;
+            append(sample);
+        }
+        List<String> found = verdict.harm();
+        if (!found.isEmpty()) {
+            harmed(found);
+        } else if (!armed) {
+            harm = List.of();
+        }
+    }
+
+    /** While armed, harm is kept until the driver has seen it, even if it has passed by then. */
+    private synchronized void harmed(List<String> found) {
+        if (harm.isEmpty()) {
+            observer.log().accept("  harm: " + found.get(0));
+            record(Event.Kind.HARM, String.join("\n", found));
+        }
+        harm = found;
+    }
+
+    private void recordDisturbances(List<Verdict.Episode> ended) {
+        List<Verdict.Episode> notable = new ArrayList<>(ended);
+        notable.removeIf(
+                one ->
+                        one.symptom().kind() != Symptom.Kind.FAILED_WRITE
+                                && one.length().compareTo(REPLICATION) < 0);
+        if (!notable.isEmpty()) {
+            append(
+                    Event.of(
+                            notable.stream().mapToLong(Verdict.Episode::firstMs).min().orElse(0),
+                            Event.Kind.DISTURBANCE,
+                            String.join("\n", Verdict.describe(notable))));
+        }
+    }
+
+    void record(Event.Kind kind, String text) {
+        append(Event.of(observer.ticker().nowMs(), kind, text));
+    }
+
+    private synchronized void append(Event event) {
+        try {
+            store.append(event);
+        } catch (IOException e) {
+            observer.log().accept("  the timeline cannot be written: " + e.getMessage());
+        }
+    }
+}

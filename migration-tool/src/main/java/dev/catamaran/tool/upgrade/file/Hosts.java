@@ -1,0 +1,71 @@
+package dev.catamaran.tool.upgrade.file;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of an upgrade file that describes the platform {@code hosts}. Paths on the driver's
+ * machine are relative to the file.
+ *
+ * @param nacos2Archive the distribution to upgrade to, on the driver's machine
+ * @param sshConfig a file for {@code ssh -F}
+ */
+public record Hosts(String nacos2Archive, Optional<String> sshConfig, List<Host> machines) {
+
+    /** Stands for an absent unit. */
+    public static final String NONE = "none";
+
+    /**
+     * One node. Paths are absolute, on that machine.
+     *
+     * @param ssh the destination for ssh
+     * @param home the home of Nacos 1.x, which the member takes over
+     * @param user the user that runs the servers
+     * @param unit the systemd unit of Nacos 1.x, or {@link #NONE} for a bare {@code startup.sh}
+     * @param java a Java 17 or later; one inside {@code dir} is copied there by the driver
+     * @param dir holds Catamaran, the saved settings, backups and logs
+     * @param nacos2 the home of Nacos 2.x
+     * @param heapMb the member's largest heap
+     */
+    public record Host(
+            String address,
+            String ssh,
+            String home,
+            String user,
+            String unit,
+            String java,
+            String dir,
+            String nacos2,
+            int heapMb) {
+
+        /** The host of its address. */
+        public String ip() {
+            return ipOf(address);
+        }
+    }
+
+    /** The node with this address, or for the companion's address the first node on its host. */
+    public Optional<Host> at(String address) {
+        return machines.stream()
+                .filter(host -> host.address().equals(address))
+                .findFirst()
+                .or(
+                        () ->
+                                machines.stream()
+                                        .filter(host -> host.ip().equals(ipOf(address)))
+                                        .findFirst());
+    }
+
+    private static String ipOf(String address) {
+        return address.substring(0, address.lastIndexOf(':'));
+    }
+
+    static boolean has(CommandName name, boolean withCompanion) {
+        return switch (name) {
+            // the home is backed up before the stop, which keeps the gap short
+            case BACKUP_HOME -> false;
+            case START_COMPANION, STOP_COMPANION -> withCompanion;
+            default -> true;
+        };
+    }
+}

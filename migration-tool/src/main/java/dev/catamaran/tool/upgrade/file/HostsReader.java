@@ -1,0 +1,81 @@
+package dev.catamaran.tool.upgrade.file;
+
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.upgrade.file.Hosts.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the keys of the platform {@code hosts}. Its values become parts of units and of Nacos's
+ * unquoted start scripts, so each has a narrow form.
+ */
+final class HostsReader {
+
+    private static final List<String> KEYS =
+            List.of("address", "ssh", "home", "user", "unit", "java", "dir", "nacos2", "heap");
+
+    private static final String PATH = "(?U)(/(?!\\.\\.?(/|$))[\\w.+@-]+){1,40}";
+    private static final String PATH_HINT = "an absolute path of letters, digits and . _ + @ -";
+
+    private HostsReader() {}
+
+    static Hosts read(YamlValue root, Map<String, YamlValue> keys, YamlValue list, List<Node> nodes)
+            throws InvalidFileException {
+        List<Host> hosts = new ArrayList<>();
+        for (YamlValue item : list.list("a list of servers")) {
+            hosts.add(host(item, nodes.get(hosts.size()).address()));
+        }
+        YamlValue archive = keys.get("nacos2");
+        if (archive == null || archive.text().isBlank()) {
+            throw root.wrong("the key nacos2 is missing. Name the archive of Nacos 2.x.");
+        }
+        YamlValue config = keys.get("ssh-config");
+        return new Hosts(
+                archive.text(),
+                config == null ? Optional.empty() : Optional.of(config.text()),
+                List.copyOf(hosts));
+    }
+
+    private static Host host(YamlValue item, String address) throws InvalidFileException {
+        String heap = value(item, "heap", "(?i)[1-9]\\d{0,5}[mg]", "a size such as 2g or 512m");
+        int amount = Integer.parseInt(heap.substring(0, heap.length() - 1));
+        Host host =
+                new Host(
+                        address,
+                        value(
+                                item,
+                                "ssh",
+                                "\\w[\\w.@:%-]*",
+                                "USER@HOST, or a host of ssh's config"),
+                        value(item, "home", PATH, PATH_HINT),
+                        value(item, "user", "\\w[\\w.-]*", "a user's name"),
+                        value(item, "unit", "none|\\w[\\w.@-]*", "a systemd unit, or none"),
+                        value(item, "java", PATH, PATH_HINT),
+                        value(item, "dir", PATH, PATH_HINT),
+                        value(item, "nacos2", PATH, PATH_HINT),
+                        heap.matches("(?i).*g") ? amount * 1024 : amount);
+        List<String> folders = List.of(host.home() + "/", host.dir() + "/", host.nacos2() + "/");
+        for (String folder : folders) {
+            if (folders.stream().filter(other -> other.startsWith(folder)).count() > 1) {
+                throw item.wrong("home, dir and nacos2 overlap. Name three separate folders.");
+            }
+        }
+        return host;
+    }
+
+    private static String value(YamlValue item, String key, String form, String expected)
+            throws InvalidFileException {
+        YamlValue value = item.map(KEYS).get(key);
+        if (value == null) {
+            throw item.wrong("the key %s is missing. Write %s.".formatted(key, expected));
+        }
+        String text = value.text().replaceAll("(?<=.)/+$", "");
+        if (!text.matches(form)) {
+            throw value.wrong(
+                    "'%s' cannot be used. Write %s.".formatted(SavedText.visible(text), expected));
+        }
+        return text;
+    }
+}

@@ -1,0 +1,207 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.file.Hosts.Host;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides from a host's facts what would stop its upgrade. Pure. */
+final class HostFindings {
+
+    static final int LEAST_JAVA = 17;
+
+    /** Catamaran, a Java and Nacos 2.x, with room for logs. */
+    private static final int INSTALL_MB = 1_000;
+
+    /** What a freshly started Nacos 2.x occupies, as a companion or on trial. */
+    private static final int NACOS2_MB = 800;
+
+    private static final Set<String> VOLATILE_FILESYSTEMS = Set.of("tmpfs", "ramfs");
+
+    /** The parents of a process that nothing would start again. */
+    private static final Set<String> NO_SUPERVISOR = Set.of("systemd", "init", "bash", "sh", "");
+
+    private final Host host;
+    private final Facts facts;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private HostFindings(Host host, Facts facts) {
+        this.host = host;
+        this.facts = facts;
+    }
+
+    /**
+     * What rules out even copying files to the host.
+     *
+     * @param runsNacos1 whether Nacos 1.x answers at its address
+     */
+    static List<Finding> ofAccess(Host host, Facts facts, boolean runsNacos1) {
+        HostFindings all = new HostFindings(host, facts);
+        all.access(runsNacos1);
+        return all.findings;
+    }
+
+    /**
+     * What the host lacks for the later steps.
+     *
+     * @param memberHeapMb the heap that a member needs
+     */
+    static List<Finding> ofCapacity(
+            Host host, Facts facts, boolean hasCompanion, int memberHeapMb) {
+        HostFindings all = new HostFindings(host, facts);
+        all.capacity(hasCompanion, memberHeapMb);
+        return all.findings;
+    }
+
+    /**
+     * The heap of a member. A connection may be a long poll, which is counted as 160 KB against a
+     * third of the heap; every member holds every instance.
+     *
+     * @param connections those of the whole cluster, which the other nodes take while one is down
+     */
+    static int memberHeapMb(int connections, int nodes, int instances) {
+        long pollsKb = 3 * 160L * connections / (nodes - 1);
+        return (int) Math.max(pollsKb / 1024, 256 + 4L * instances / 1024);
+    }
+
+    /** Why the driver cannot replace this process, whatever the file says. */
+    static Optional<Finding> unmanaged(String address, Facts facts) {
+        String remedy =
+                "write the commands yourself: catamaran upgrade init --for systemd or compose";
+        if (facts.is("container")) {
+            return Optional.of(
+                    new Finding(address, "container", "Nacos runs in a container", remedy));
+        }
+        if (facts.text("unit").equals(Hosts.NONE)
+                && !NO_SUPERVISOR.contains(facts.text("parent"))) {
+            return Optional.of(
+                    new Finding(
+                            address,
+                            "supervisor",
+                            "Nacos is a child of %s, which may start it again"
+                                    .formatted(facts.text("parent")),
+                            remedy));
+        }
+        return Optional.empty();
+    }
+
+    private void access(boolean runsNacos1) {
+        if (!facts.text("missing").isEmpty()) {
+            add("program-missing", "the host lacks " + facts.text("missing"), "install it there");
+        }
+        if (facts.text("as-user").equals("0")) {
+            add(
+                    "rights",
+                    "%s cannot act as the user %s".formatted(host.ssh(), host.user()),
+                    "correct user, log in as that user, or allow sudo without a password");
+            return;
+        }
+        if (!host.unit().equals(Hosts.NONE) && !facts.is("root")) {
+            add(
+                    "rights",
+                    host.ssh() + " cannot control systemd units",
+                    "log in as root, or allow sudo without a password");
+        }
+        if (!facts.is("home-found")) {
+            add("home", host.home() + " has no folder conf", "correct home in the file");
+        } else if (runsNacos1 && facts.text("pid").isEmpty()) {
+            add(
+                    "home",
+                    "no Nacos process has the home " + host.home(),
+                    "correct ssh and home, or run catamaran upgrade init again");
+        } else if (!facts.text("pid").isEmpty()) {
+            unmanaged(host.address(), facts).ifPresent(findings::add);
+            requireAsInFile("user", host.user());
+            requireAsInFile("unit", host.unit().replaceFirst("\\.service$", ""));
+            if (!facts.is("home-writable")) {
+                add(
+                        "rights",
+                        "%s cannot write %s/data".formatted(host.user(), host.home()),
+                        "give that user the folder");
+            }
+        }
+        if (!facts.text("foreign-unit").isEmpty()) {
+            add(
+                    "unit-exists",
+                    "the unit %s exists, and the driver did not write it"
+                            .formatted(facts.text("foreign-unit")),
+                    "remove or rename it");
+        }
+        if (facts.text("stamp-nacos2").isEmpty()
+                && facts.number("nacos2-files") > 0
+                && !facts.is("nacos2-unfinished")) {
+            add(
+                    "folder-exists",
+                    host.nacos2() + " holds files that the driver did not put there",
+                    "name a new or empty folder as nacos2");
+        }
+        if (facts.number("java") < LEAST_JAVA && !copiesJava(host)) {
+            add(
+                    "java",
+                    "%s is no Java %d or later that %s can run"
+                            .formatted(host.java(), LEAST_JAVA, host.user()),
+                    "correct java, or write %s/java to have this machine's copied"
+                            .formatted(host.dir()));
+        }
+        int neededMb =
+                (facts.text("stamp-catamaran").isEmpty() ? INSTALL_MB : 0)
+                        + 2 * facts.number("data-mb");
+        if (facts.number("free-mb") < neededMb) {
+            add(
+                    "disk",
+                    "%d MB are free for %s; programs and backups need %d"
+                            .formatted(facts.number("free-mb"), host.dir(), neededMb),
+                    "free some space, or name another dir");
+        }
+    }
+
+    static boolean copiesJava(Host host) {
+        return host.java().startsWith(host.dir() + "/");
+    }
+
+    private void requireAsInFile(String key, String written) {
+        if (!facts.text(key).equals(written)) {
+            add(
+                    key,
+                    "the %s of Nacos is %s, but the file has %s"
+                            .formatted(key, facts.text(key), written),
+                    "correct the file");
+        }
+    }
+
+    private void capacity(boolean hasCompanion, int memberHeapMb) {
+        if (VOLATILE_FILESYSTEMS.contains(facts.text("data-filesystem"))) {
+            add(
+                    "data-volatile",
+                    host.home() + "/data is in memory, so a reboot would lose the records",
+                    "move it to a disk");
+        }
+        int neededMb = NACOS2_MB * (hasCompanion && !facts.is("runs-catamaran-companion") ? 2 : 1);
+        if (facts.number("memory-mb") < neededMb && !facts.is("runs-nacos2")) {
+            add(
+                    "memory",
+                    "%d MB of memory are available; Nacos 2.x on trial%s needs %d"
+                            .formatted(
+                                    facts.number("memory-mb"),
+                                    hasCompanion ? " and as the companion" : "",
+                                    neededMb),
+                    hasCompanion
+                            ? "add memory, or put the companion on another node"
+                            : "add memory");
+        }
+        if (host.heapMb() < memberHeapMb) {
+            add(
+                    "heap",
+                    "a member needs %d MB for the cluster's connections and instances, and has %d"
+                            .formatted(memberHeapMb, host.heapMb()),
+                    "write heap: %dm or more for this node".formatted(memberHeapMb));
+        }
+    }
+
+    private void add(String check, String evidence, String remedy) {
+        findings.add(new Finding(host.address(), check, evidence, remedy));
+    }
+}

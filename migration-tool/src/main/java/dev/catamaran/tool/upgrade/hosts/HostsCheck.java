@@ -1,0 +1,140 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Checks every host, and copies Catamaran and Nacos 2.x there, since the checks of settings,
+ * database and ports run on the node. A host that fails is left out of the later checks.
+ *
+ * @param hasLogin whether the operator gave an admin's login
+ * @param accepted the settings whose loss the operator accepts
+ */
+record HostsCheck(
+        List<RemoteHost> nodes,
+        Path archive,
+        boolean hasLogin,
+        Set<String> accepted,
+        Consumer<String> log) {
+
+    /** The part of {@code schema check --json} that matters here. */
+    record SchemaAnswer(List<NodeSettings.Problem> findings) {}
+
+    CheckResult run(ClusterState cluster, int instances) throws InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        Optional<Finding> badArchive = archiveFinding(archive);
+        badArchive.ifPresent(findings::add);
+        Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
+        Map<String, NodeSettings> settings = new LinkedHashMap<>();
+        String salt = UUID.randomUUID().toString();
+        for (RemoteHost node : nodes) {
+            String address = node.host().address();
+            log.accept("  checking " + address);
+            try {
+                Output output = node.ask("facts");
+                if (output.exitCode() != 0) {
+                    findings.add(unreachable(address, node.host().ssh(), output));
+                    continue;
+                }
+                Facts facts = Facts.parse(output.out());
+                List<Finding> access =
+                        HostFindings.ofAccess(
+                                node.host(), facts, cluster.node(address).runs(Software.NACOS_1));
+                findings.addAll(access);
+                if (access.isEmpty() && badArchive.isEmpty()) {
+                    node.install(facts, archive, log);
+                    settings.put(
+                            address,
+                            answer(
+                                    node.ask("settings", "--salt", salt, "--json"),
+                                    NodeSettings.class));
+                    reached.put(node, facts);
+                    answer(node.ask("schema-check"), SchemaAnswer.class).findings().stream()
+                            .filter(NodeSettings.Problem::isObstacle)
+                            .forEach(problem -> findings.add(problem.at(address)));
+                }
+            } catch (IOException e) {
+                findings.add(
+                        new Finding(
+                                address,
+                                "node-unusable",
+                                String.valueOf(e.getMessage()),
+                                "repair that; if it concerns Java, install Java 17 there and name"
+                                        + " it as java"));
+            }
+        }
+        int connections =
+                reached.values().stream().mapToInt(facts -> facts.number("connections")).sum();
+        int heapMb = HostFindings.memberHeapMb(connections, nodes.size(), instances);
+        reached.forEach(
+                (node, facts) ->
+                        findings.addAll(
+                                HostFindings.ofCapacity(
+                                        node.host(), facts, node.hasCompanion(), heapMb)));
+        log.accept("  checking the ports between the nodes");
+        findings.addAll(PortsCheck.run(reached));
+        return CheckResult.of(findings).and(NodeSettings.judge(settings, hasLogin, accepted));
+    }
+
+    static Finding unreachable(String address, String destination, Output output) {
+        return new Finding(
+                address,
+                "ssh",
+                "ssh %s fails: %s".formatted(destination, output.error()),
+                output.exitCode() != Ssh.NOT_CONNECTED
+                        ? "the node needs Linux, bash and a login that may run them"
+                        : "make that login work without a question: a key or an agent, and a known"
+                                + " host key");
+    }
+
+    /** Reads the whole archive, which finds a download that was cut off. */
+    static Optional<Finding> archiveFinding(Path archive) {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    new Finding(
+                            "",
+                            "nacos2-archive",
+                            archive
+                                    + (Files.exists(archive)
+                                            ? " is no whole .tar.gz file: " + e.getMessage()
+                                            : " does not exist"),
+                            "name nacos-server-VERSION.tar.gz of Nacos 2.3 to 2.5, as it was"
+                                    + " downloaded"));
+        }
+    }
+
+    /** The JSON that a verb printed, after whatever the login's profile did. */
+    static <T> T answer(Output output, Class<T> type) throws IOException {
+        int start = ("\n" + output.out()).indexOf("\n{");
+        try {
+            if (start >= 0) {
+                return JsonMapper.shared().readValue(output.out().substring(start), type);
+            }
+        } catch (JacksonException e) {
+            throw new IOException("its answer is not understood: " + e.getOriginalMessage(), e);
+        }
+        throw new IOException(output.error());
+    }
+}

@@ -1,0 +1,142 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Looks at each server's host over ssh, and writes the upgrade file. It changes nothing there.
+ *
+ * @param login the user for ssh
+ */
+public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archive) {
+
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** The newest Java that is looked for; the oldest that fits is taken. */
+    private static final int NEWEST_JAVA = 40;
+
+    /**
+     * The file's text.
+     *
+     * @throws StepFailedException with every reason why there is none
+     */
+    public String text(List<Member> members, String contextPath)
+            throws IOException, StepFailedException, InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        HostsCheck.archiveFinding(nacos2Archive).ifPresent(findings::add);
+        StringBuilder nodes = new StringBuilder();
+        for (Member member : members) {
+            String address = member.toString();
+            String destination = login + "@" + member.host().replaceAll("[\\[\\]]", "");
+            Output output =
+                    new Ssh(sshConfig)
+                            .call(
+                                    destination,
+                                    Map.of("port", Integer.toString(member.port()), "user", login),
+                                    List.of("discover"))
+                            .run(CommandProcess.Input.NONE, LIMIT);
+            Facts facts = Facts.parse(output.out());
+            if (output.exitCode() != 0) {
+                findings.add(HostsCheck.unreachable(address, destination, output));
+            } else if (facts.text("home").isEmpty()) {
+                findings.add(
+                        new Finding(
+                                address,
+                                "no-process",
+                                destination
+                                        + " sees no Nacos process with -Dnacos.home on that port",
+                                "start Nacos by its startup.sh, or log in as the user that runs"
+                                        + " it"));
+            } else {
+                HostFindings.unmanaged(address, facts).ifPresent(findings::add);
+                nodes.append(node(address, destination, facts));
+            }
+        }
+        if (!findings.isEmpty()) {
+            throw StepFailedException.of("no file was written", findings);
+        }
+        String text =
+                Ssh.resource("upgrade.yaml")
+                        .replace("@COMPANION@", Example.companion(members))
+                        .replace("@CONTEXT@", contextPath.isEmpty() ? "/" : contextPath)
+                        .replace("@NODES@\n", nodes)
+                        .replace(
+                                "@LOCAL@",
+                                "nacos2: "
+                                        + quoted(nacos2Archive.toAbsolutePath().normalize())
+                                        + sshConfig
+                                                .map(
+                                                        file ->
+                                                                "\nssh-config: "
+                                                                        + quoted(
+                                                                                file.toAbsolutePath()
+                                                                                        .normalize()))
+                                                .orElse(""));
+        try {
+            UpgradeFileReader.parse("the new file", text);
+        } catch (InvalidFileException e) {
+            throw new StepFailedException(
+                    "what the hosts reported cannot be used (%s) Write the commands yourself: catamaran upgrade init --for systemd"
+                            .formatted(e.getMessage()));
+        }
+        return text;
+    }
+
+    static String node(String address, String destination, Facts facts) {
+        String home = facts.text("home");
+        String base =
+                facts.is("beside-home")
+                        ? home
+                        : facts.text("user-home")
+                                + home.substring(Math.max(0, home.lastIndexOf('/')));
+        String java =
+                IntStream.rangeClosed(HostFindings.LEAST_JAVA, NEWEST_JAVA)
+                        .mapToObj(major -> facts.text("java-" + major))
+                        .filter(folder -> !folder.isEmpty())
+                        .findFirst()
+                        .orElse(base + "-upgrade/java");
+        String heap =
+                facts.text("heap").matches("(?i)[1-9]\\d{0,5}[mg]") ? facts.text("heap") : "2g";
+        return """
+          - address: %s
+            ssh: %s
+            home: %s
+            user: %s
+            unit: %s
+            java: %s
+            dir: %s
+            nacos2: %s
+            heap: %s
+        """
+                .formatted(
+                        quoted(address),
+                        quoted(destination),
+                        quoted(home),
+                        quoted(facts.text("user")),
+                        quoted(facts.text("unit")),
+                        quoted(java),
+                        quoted(base + "-upgrade"),
+                        quoted(base + "-2"),
+                        heap);
+    }
+
+    /** A JSON string is a YAML string. */
+    private static String quoted(Object value) {
+        return JsonMapper.shared().writeValueAsString(value.toString());
+    }
+}

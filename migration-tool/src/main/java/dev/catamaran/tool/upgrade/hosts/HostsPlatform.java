@@ -1,0 +1,137 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The platform {@code hosts}: each command is an action of {@code node.sh}, run over ssh. */
+public final class HostsPlatform implements Platform {
+
+    /** The name by which {@code node.sh} knows the server that a command starts. */
+    private static final Map<CommandName, String> SERVERS =
+            Map.of(
+                    CommandName.START_CATAMARAN, "catamaran",
+                    CommandName.START_COMPANION, "catamaran-companion",
+                    CommandName.START_NACOS2, "nacos2");
+
+    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
+
+    private final UpgradeFile file;
+    private final Hosts hosts;
+    private final CommandProcess processes;
+    private final Credentials admin;
+    private final Consumer<String> log;
+
+    /** The process id that a node has saved means nothing unless this run started the server. */
+    private final Set<String> started = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Connects to nobody yet.
+     *
+     * @param admin the login with which each Nacos 2.x is tried
+     */
+    public HostsPlatform(
+            UpgradeFile file, CommandProcess processes, Credentials admin, Consumer<String> log) {
+        this.file = file;
+        this.hosts = file.hosts().orElseThrow();
+        this.processes = processes;
+        this.admin = admin;
+        this.log = log;
+    }
+
+    private RemoteHost at(String address) {
+        Ssh ssh = new Ssh(hosts.sshConfig().map(processes.directory()::resolve));
+        return new RemoteHost(ssh, file, hosts.at(address).orElseThrow());
+    }
+
+    @Override
+    public void run(CommandName name, String address)
+            throws StepFailedException, InterruptedException {
+        Ssh.Call call = at(address).call(List.of(name.key()));
+        // on standard input, because arguments and files would show the password
+        CommandProcess.Input login =
+                name == CommandName.PROVE_NACOS2 && !admin.isNone()
+                        ? out ->
+                                out.write(
+                                        (admin.user() + "\n" + admin.password() + "\n")
+                                                .getBytes(UTF_8))
+                        : CommandProcess.Input.NONE;
+        processes.run(name, address, List.of(call.command()), call.followedBy(login));
+        started.add(name.key() + " " + address);
+    }
+
+    @Override
+    public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
+            throws InterruptedException {
+        Path archive = processes.directory().resolve(hosts.nacos2Archive());
+        return new HostsCheck(
+                        file.addresses().stream().map(this::at).toList(),
+                        archive,
+                        !admin.isNone(),
+                        accepted,
+                        log)
+                .run(cluster, instances);
+    }
+
+    @Override
+    public Optional<String> logIfEnded(CommandName start, String address)
+            throws InterruptedException {
+        String server = SERVERS.get(start);
+        if (server == null || !started.contains(start.key() + " " + address)) {
+            return Optional.empty();
+        }
+        try {
+            Output output =
+                    at(address)
+                            .call(List.of("log-if-ended", server))
+                            .run(CommandProcess.Input.NONE, QUESTION_LIMIT);
+            List<String> lines =
+                    output.out().lines().dropWhile(line -> !line.equals("ended")).toList();
+            return lines.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            CommandProcess.quoted(
+                                    String.join("\n", lines.subList(1, lines.size()))));
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<String> leftBehind() {
+        return List.of(
+                "On the nodes, %s holds Catamaran, the saved settings with their secrets, and in backup/ a copy of the home; the first node also has the database's dump there."
+                        .formatted(each(Hosts.Host::dir)),
+                "Nacos 2.x is unpacked in %s. Nacos 1.x stays in %s."
+                        .formatted(each(Hosts.Host::nacos2), each(Hosts.Host::home)),
+                hosts.machines().stream().allMatch(host -> host.unit().equals(Hosts.NONE))
+                        ? "No server starts at boot. Start Nacos 2.x with JAVA_HOME=%s and the variables of conf/catamaran.env, and remove any boot script of Nacos 1.x."
+                                .formatted(each(Hosts.Host::java))
+                        : "Of the units catamaran, catamaran-companion, nacos2 and %s, only that of the running server is enabled. Nacos 2.x runs on %s."
+                                .formatted(each(Hosts.Host::unit), each(Hosts.Host::java)));
+    }
+
+    private String each(Function<Hosts.Host, String> value) {
+        return hosts.machines().stream().map(value).distinct().collect(Collectors.joining(" or "));
+    }
+}

@@ -1,0 +1,123 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.catamaran.tool.companion.Setting;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * What {@code upgrade settings} reported on one node, and the judgement of all nodes together.
+ *
+ * @param digests keyed hashes of what must be equal on all nodes
+ */
+record NodeSettings(
+        boolean logins,
+        List<Setting> settings,
+        List<NodeSettings.Problem> findings,
+        Map<String, String> digests,
+        List<String> notes) {
+
+    /** A finding as the verbs on a node print it. */
+    record Problem(String check, String evidence, String remedy) {
+
+        /** {@code schema check} lists mere warnings in the same array, without these fields. */
+        boolean isObstacle() {
+            return Objects.nonNull(check);
+        }
+
+        Finding at(String address) {
+            return new Finding(address, check, evidence, remedy);
+        }
+    }
+
+    static CheckResult judge(
+            Map<String, NodeSettings> nodes, boolean hasLogin, Set<String> accepted) {
+        List<Finding> findings = new ArrayList<>();
+        Set<String> notes = new TreeSet<>();
+        nodes.forEach(
+                (address, node) -> {
+                    node.findings.forEach(problem -> findings.add(problem.at(address)));
+                    node.notes.forEach(note -> notes.add(address + ": " + note));
+                    for (Setting setting : node.settings) {
+                        String fate =
+                                "%s (%s) is %s: %s"
+                                        .formatted(
+                                                setting.key(),
+                                                setting.source(),
+                                                setting.fate().name().toLowerCase(Locale.ROOT),
+                                                setting.effect());
+                        if (setting.needsAccept() && !accepted.contains(setting.key())) {
+                            findings.add(
+                                    new Finding(
+                                            address,
+                                            "setting-dropped",
+                                            fate,
+                                            "if you can do without it, add --accept "
+                                                    + setting.key()));
+                        } else if (setting.fate() == Setting.Fate.DROPPED
+                                || setting.fate() == Setting.Fate.RENAMED) {
+                            notes.add(fate);
+                        }
+                    }
+                });
+        findings.addAll(difference(nodes, "login switch", node -> Boolean.toString(node.logins)));
+        nodes.values().stream()
+                .flatMap(node -> node.digests.keySet().stream())
+                .distinct()
+                .sorted()
+                .forEach(
+                        name ->
+                                findings.addAll(
+                                        difference(
+                                                nodes,
+                                                name,
+                                                node -> node.digests.getOrDefault(name, ""))));
+        boolean logins = nodes.values().stream().anyMatch(NodeSettings::logins);
+        if (logins && !hasLogin) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "login-missing",
+                            "logins are on, and the driver has none",
+                            "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's"));
+        }
+        List<String> all = new ArrayList<>(notes);
+        if (!nodes.isEmpty()) {
+            all.add(0, logins ? "Logins are on, and stay on." : "Logins are off, and stay off.");
+        }
+        return new CheckResult(findings, all);
+    }
+
+    private static List<Finding> difference(
+            Map<String, NodeSettings> nodes, String name, Function<NodeSettings, String> value) {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        nodes.forEach(
+                (address, node) ->
+                        groups.computeIfAbsent(value.apply(node), key -> new ArrayList<>())
+                                .add(address));
+        return groups.size() < 2
+                ? List.of()
+                : List.of(
+                        new Finding(
+                                "",
+                                "settings-differ",
+                                "the %s differs between %s"
+                                        .formatted(
+                                                name,
+                                                groups.values().stream()
+                                                        .map(Object::toString)
+                                                        .collect(joining(" and "))),
+                                "give every server the same one, and restart those that you"
+                                        + " change"));
+    }
+}

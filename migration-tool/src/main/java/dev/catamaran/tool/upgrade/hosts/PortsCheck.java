@@ -1,0 +1,140 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Runs {@code upgrade ports} on all nodes at once: each listens until the last has answered. */
+final class PortsCheck {
+
+    /** The JSON of {@code upgrade ports}. */
+    record Answer(List<Integer> inUse, List<String> unreachable) {}
+
+    private PortsCheck() {}
+
+    static List<Finding> run(Map<RemoteHost, Facts> nodes) throws InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        Map<RemoteHost, Process> running = new LinkedHashMap<>();
+        try {
+            for (RemoteHost node : nodes.keySet()) {
+                Ssh.Call call = node.call(action(node, nodes.keySet()));
+                Process process =
+                        new ProcessBuilder(call.command()).redirectErrorStream(true).start();
+                running.put(node, process);
+                process.getOutputStream().write(call.script());
+                process.getOutputStream().flush();
+            }
+            for (Map.Entry<RemoteHost, Facts> node : nodes.entrySet()) {
+                findings.addAll(
+                        judge(
+                                node.getKey(),
+                                node.getValue(),
+                                read(requireNonNull(running.get(node.getKey())))));
+            }
+        } catch (IOException e) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "ports-unchecked",
+                            String.valueOf(e.getMessage()),
+                            "repair that, and run the check again"));
+        } finally {
+            for (Process process : running.values()) {
+                end(process);
+            }
+        }
+        return findings;
+    }
+
+    private static List<String> action(RemoteHost self, Collection<RemoteHost> nodes) {
+        List<String> action = new ArrayList<>(List.of("ports"));
+        for (RemoteHost node : nodes) {
+            String option = node.equals(self) ? "--self=" : "--peer=";
+            action.add(option + node.host().address());
+            node.file()
+                    .companion()
+                    .filter(one -> node.hasCompanion())
+                    .map(Node::address)
+                    .ifPresent(companion -> action.add(option + companion));
+        }
+        return action;
+    }
+
+    private static Answer read(Process process) throws IOException {
+        StringBuilder text = new StringBuilder();
+        BufferedReader out = process.inputReader(UTF_8);
+        for (String line = out.readLine(); line != null; line = out.readLine()) {
+            text.append(line).append('\n');
+            if (line.startsWith("{")) {
+                break;
+            }
+        }
+        return HostsCheck.answer(new Output(0, text.toString(), ""), Answer.class);
+    }
+
+    /** The ports must be free again before a server is started. */
+    private static void end(Process process) throws InterruptedException {
+        try {
+            process.getOutputStream().close();
+            process.waitFor(10, TimeUnit.SECONDS);
+        } catch (IOException endedAlready) {
+            // then its ports are free
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static List<Finding> judge(RemoteHost node, Facts facts, Answer answer) {
+        String address = node.host().address();
+        List<Integer> needed = new ArrayList<>();
+        if (!facts.text("pid").isEmpty()) {
+            needed.addAll(List.of(port(address) + 1000, port(address) + 1001));
+        }
+        String companion = node.file().companion().map(Node::address).orElse(address);
+        if (node.hasCompanion() && !facts.is("runs-catamaran-companion")) {
+            List.of(-1000, 0, 1000, 1001).forEach(offset -> needed.add(port(companion) + offset));
+        }
+        needed.retainAll(answer.inUse());
+        List<Finding> findings = new ArrayList<>();
+        if (!needed.isEmpty()) {
+            findings.add(
+                    new Finding(
+                            address,
+                            "port-in-use",
+                            "another program listens on " + needed,
+                            "end it; for a port of the companion, give the companion another"
+                                    + " address"));
+        }
+        List<String> blocked = new ArrayList<>(answer.unreachable());
+        if (!companion.equals(address)) {
+            // no other server speaks raft with the companion
+            blocked.remove(
+                    companion.substring(0, companion.lastIndexOf(':') + 1)
+                            + (port(companion) - 1000));
+        }
+        if (!blocked.isEmpty()) {
+            findings.add(
+                    new Finding(
+                            address,
+                            "port-blocked",
+                            "it cannot connect to " + String.join(", ", blocked),
+                            "open these ports between the nodes"));
+        }
+        return findings;
+    }
+
+    private static int port(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+}

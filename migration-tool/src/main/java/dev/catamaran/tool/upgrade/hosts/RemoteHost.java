@@ -1,0 +1,84 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.file.Hosts.Host;
+import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** One node of an upgrade file, as ssh reaches it. */
+record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
+
+    Ssh.Call call(List<String> action) {
+        Hosts hosts = file.hosts().orElseThrow();
+        String port = host.address().substring(host.ip().length() + 1);
+        boolean sharesHost =
+                hosts.machines().stream().filter(other -> other.ip().equals(host.ip())).count() > 1;
+        Map<String, String> variables = new TreeMap<>();
+        variables.put("address", host.address());
+        variables.put("port", port);
+        variables.put("companion", file.companion().map(Node::address).orElse(""));
+        variables.put("home", host.home());
+        variables.put("user", host.user());
+        variables.put("unit", host.unit());
+        variables.put("java", host.java());
+        variables.put("dir", host.dir());
+        variables.put("nacos2", host.nacos2());
+        variables.put("heap", Integer.toString(host.heapMb()));
+        variables.put("suffix", sharesHost ? "-" + port : "");
+        return ssh.call(host.ssh(), variables, action);
+    }
+
+    Output ask(String... action) throws IOException, InterruptedException {
+        return call(List.of(action)).run(CommandProcess.Input.NONE, file.times().command());
+    }
+
+    boolean hasCompanion() {
+        return file.companion()
+                .flatMap(companion -> file.hosts().orElseThrow().at(companion.address()))
+                .filter(host::equals)
+                .isPresent();
+    }
+
+    /** Copies what the node lacks, and leaves alone what a server there uses. */
+    void install(Facts facts, Path nacos2Archive, Consumer<String> log)
+            throws IOException, InterruptedException {
+        if (HostFindings.copiesJava(host) && facts.number("java") < HostFindings.LEAST_JAVA) {
+            Bundle java = Bundle.ofJava();
+            copy("java", java.stamp(), java::writeTar, log);
+        }
+        Bundle catamaran = Bundle.ofCatamaran();
+        String stamp = catamaran.stamp();
+        boolean companionRuns = facts.is("runs-catamaran-companion");
+        if (!stamp.equals(facts.text("stamp-catamaran"))
+                && !facts.is("runs-catamaran")
+                && !companionRuns) {
+            copy("catamaran", stamp, catamaran::writeTar, log);
+        }
+        stamp = new Bundle(new TreeMap<>(Map.of("", nacos2Archive))).stamp();
+        if (!stamp.equals(facts.text("stamp-nacos2"))
+                && !facts.is("nacos2-data")
+                && !companionRuns) {
+            copy("nacos2", stamp, out -> Files.copy(nacos2Archive, out), log);
+        }
+    }
+
+    private void copy(String what, String stamp, CommandProcess.Input archive, Consumer<String> log)
+            throws IOException, InterruptedException {
+        log.accept("  copying %s to %s".formatted(what, host.ssh()));
+        Output output =
+                call(List.of("install-" + what, stamp)).run(archive, file.times().command());
+        if (output.exitCode() != 0) {
+            throw new IOException(
+                    "%s cannot be unpacked there: %s".formatted(what, output.error()));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the actions of {@code node.sh} on a host. The script and its variables travel on standard
+ * input, so no login shell reads an operator's text.
+ *
+ * @param config a file for {@code ssh -F}
+ */
+record Ssh(Optional<Path> config) {
+
+    /** The exit code of ssh itself. */
+    static final int NOT_CONNECTED = 255;
+
+    /** One action, ready to be started. */
+    record Call(List<String> command, byte[] script) {
+
+        /** The script, followed by the action's own input. */
+        CommandProcess.Input followedBy(CommandProcess.Input rest) {
+            return out -> {
+                out.write(script);
+                rest.writeTo(out);
+            };
+        }
+
+        CommandProcess.Output run(CommandProcess.Input input, Duration limit)
+                throws IOException, InterruptedException {
+            return CommandProcess.capture(new ProcessBuilder(command), followedBy(input), limit);
+        }
+    }
+
+    Call call(String destination, Map<String, String> variables, List<String> action) {
+        StringBuilder text = new StringBuilder();
+        new TreeMap<>(variables)
+                .forEach((name, value) -> text.append(name + "=" + quoted(value) + "\n"));
+        text.append(
+                action.stream().map(Ssh::quoted).collect(Collectors.joining(" ", "set -- ", "\n")));
+        byte[] script = (text + resource("node.sh")).getBytes(UTF_8);
+        List<String> command = new ArrayList<>(List.of("ssh", "-T"));
+        config.ifPresent(file -> command.addAll(List.of("-F", file.toString())));
+        for (String option :
+                List.of("BatchMode=yes", "ConnectTimeout=10", "ServerAliveInterval=10")) {
+            command.addAll(List.of("-o", option));
+        }
+        // dd reads no byte beyond the script
+        command.addAll(
+                List.of(
+                        "--",
+                        destination,
+                        "bash -c 'eval \"$(dd bs=1 count=%d 2>/dev/null)\"' catamaran-%s"
+                                .formatted(script.length, action.get(0))));
+        return new Call(command, script);
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    static String resource(String name) {
+        try (InputStream in = requireNonNull(Ssh.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new IllegalStateException("the tool's jar cannot be read", e);
+        }
+    }
+}

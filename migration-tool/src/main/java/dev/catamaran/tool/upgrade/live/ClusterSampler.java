@@ -1,0 +1,170 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.watch.Reading;
+import dev.catamaran.tool.upgrade.watch.Reading.Answer;
+import dev.catamaran.tool.upgrade.watch.Reading.NodeReading;
+import dev.catamaran.tool.upgrade.watch.Reading.Write;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Takes the watcher's readings, at all nodes at once and on connections of its own, so that a slow
+ * node delays neither the others nor the driver.
+ */
+final class ClusterSampler implements AutoCloseable {
+
+    /** Bounds the load on a large cluster at about 100 queries a second per node. */
+    private static final int MAX_SERVICES = 200;
+
+    /**
+     * A call that takes longer counts as failed in this reading, and is not sent again until it
+     * ends.
+     */
+    private static final long ROUND_LIMIT_MS = 3_000;
+
+    private final Function<String, NodeReader> connect;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, NodeReader> readers = new HashMap<>();
+    private final Map<Canary, Future<?>> writes = new HashMap<>();
+    private volatile List<ServiceKey> sample = List.of();
+
+    ClusterSampler(Function<String, NodeReader> connect) {
+        this.connect = connect;
+    }
+
+    /** Chooses the sample by hash, so that it is spread over all owners and changes little. */
+    void sampleFrom(Collection<ServiceKey> services) {
+        if (!services.isEmpty()) {
+            sample =
+                    services.stream()
+                            .sorted(
+                                    Comparator.comparingInt(
+                                            key -> key.toString().hashCode() * 0x9E3779B9))
+                            .limit(MAX_SERVICES)
+                            .toList();
+        }
+    }
+
+    Reading read(List<String> nodes, List<Canary> canaries) throws InterruptedException {
+        List<ServiceKey> services = new ArrayList<>(sample);
+        canaries.stream()
+                .filter(canary -> canary.kind() == Canary.Kind.EPHEMERAL)
+                .map(CanaryCalls::service)
+                .forEach(services::add);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ROUND_LIMIT_MS);
+        String value = Long.toString(System.currentTimeMillis());
+        List<Future<Set<String>>> lists = new ArrayList<>();
+        List<Future<Map<String, String>>> members = new ArrayList<>();
+        for (String address : nodes) {
+            NodeReader node = readers.computeIfAbsent(address, connect);
+            lists.add(threads.submit(() -> InventoryReader.ephemeral(node.server(), services)));
+            members.add(threads.submit(node::members));
+        }
+        for (Canary canary : canaries) {
+            NodeReader node = readers.computeIfAbsent(nodes.get(canary.number() - 1), connect);
+            writes.compute(
+                    canary,
+                    (key, earlier) ->
+                            earlier != null && !earlier.isDone()
+                                    ? earlier
+                                    : threads.submit(
+                                            () -> {
+                                                new CanaryCalls(node.server(), canary).write(value);
+                                                return value;
+                                            }));
+        }
+        List<NodeReading> readings = new ArrayList<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            Map<Write, String> failed = new EnumMap<>(Write.class);
+            for (Map.Entry<Canary, Future<?>> write : writes.entrySet()) {
+                try {
+                    if (write.getKey().number() == i + 1 && canaries.contains(write.getKey())) {
+                        await(write.getValue(), deadline);
+                    }
+                } catch (IOException e) {
+                    failed.put(
+                            Write.valueOf(write.getKey().kind().name()),
+                            String.valueOf(e.getMessage()));
+                }
+            }
+            readings.add(reading(nodes.get(i), lists.get(i), members.get(i), failed, deadline));
+        }
+        return new Reading(readings);
+    }
+
+    private static NodeReading reading(
+            String address,
+            Future<Set<String>> list,
+            Future<Map<String, String>> members,
+            Map<Write, String> failed,
+            long deadline)
+            throws InterruptedException {
+        Set<String> down = new HashSet<>();
+        try {
+            await(members, deadline)
+                    .forEach(
+                            (other, state) -> {
+                                if (state.equals("DOWN") && !other.equals(address)) {
+                                    down.add(other);
+                                }
+                            });
+        } catch (IOException unknown) {
+            // the list query tells whether the node serves
+        }
+        try {
+            // one query after the other takes longer than a single call
+            Set<String> instances =
+                    await(list, deadline + TimeUnit.MILLISECONDS.toNanos(ROUND_LIMIT_MS));
+            return new NodeReading(address, Answer.LISTED, "", instances, down, failed);
+        } catch (IOException e) {
+            list.cancel(true);
+            Answer answer =
+                    NodeReader.isNobody(e)
+                            ? Answer.ABSENT
+                            : isRefusal(e) ? Answer.FORBIDDEN : Answer.FAILED;
+            return new NodeReading(
+                    address, answer, String.valueOf(e.getMessage()), Set.of(), down, failed);
+        }
+    }
+
+    private static boolean isRefusal(IOException e) {
+        return e instanceof RefusedException || e.getCause() instanceof RefusedException;
+    }
+
+    private static <T> T await(Future<T> call, long deadline)
+            throws IOException, InterruptedException {
+        try {
+            return call.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException("no answer within " + ROUND_LIMIT_MS / 1000 + " s", e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause
+                    ? cause
+                    : new IOException(String.valueOf(e.getCause()), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        readers.values().forEach(NodeReader::close);
+    }
+}

@@ -1,0 +1,246 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.DurableFiles;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/**
+ * Runs a platform's commands as processes, without a shell. Their output goes to a file, not a
+ * pipe, so a server that a command leaves in the background neither blocks it nor dies with it.
+ *
+ * @param directory where commands run: the folder of the upgrade file
+ * @param folder the job's folder, for their output
+ * @param limit how long one process may run
+ */
+public record CommandProcess(Path directory, Path folder, Duration limit) {
+
+    private static final int TAIL_BYTES = 2_000;
+
+    /** What a process gets on standard input. */
+    public interface Input {
+        Input NONE = out -> {};
+
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Runs the argument lists of a command, one after the other.
+     *
+     * @param input for {@code unpack-records}, the packed records follow it
+     */
+    public void run(CommandName name, String address, List<List<String>> lists, Input input)
+            throws StepFailedException, InterruptedException {
+        String what = name.key() + " for " + address;
+        try {
+            awaitCommandOfKilledDriver();
+            Path logs = Files.createDirectories(folder.resolve("commands"));
+            Path log =
+                    logs.resolve((name.key() + "-" + address).replaceAll("[^\\w.-]", "_") + ".log");
+            if (name == CommandName.PACK_RECORDS) {
+                Files.deleteIfExists(records());
+            }
+            Input all =
+                    out -> {
+                        input.writeTo(out);
+                        if (name == CommandName.UNPACK_RECORDS) {
+                            Files.copy(records(), out);
+                        }
+                    };
+            for (List<String> arguments : lists) {
+                run(what, builder(name, arguments, log), all, log);
+            }
+            if (name == CommandName.PACK_RECORDS) {
+                DurableFiles.sync(records());
+                if (Files.size(records()) == 0) {
+                    throw new StepFailedException(
+                            what
+                                    + " printed nothing. It must write the records to standard"
+                                    + " output");
+                }
+            }
+        } catch (IOException e) {
+            throw new StepFailedException(what + " cannot be run: " + e.getMessage());
+        }
+    }
+
+    private Path records() {
+        return folder.resolve("leader-records");
+    }
+
+    private ProcessBuilder builder(CommandName name, List<String> arguments, Path log) {
+        return new ProcessBuilder(arguments)
+                .directory(directory.toFile())
+                .redirectError(Redirect.appendTo(log.toFile()))
+                .redirectOutput(
+                        Redirect.appendTo(
+                                (name == CommandName.PACK_RECORDS ? records() : log).toFile()));
+    }
+
+    /** How a process ended. */
+    public record Output(int exitCode, String out, String err) {
+
+        /** The last lines of its messages, in one line. */
+        public String error() {
+            List<String> lines = (err.isBlank() ? out : err).strip().lines().toList();
+            return String.join(" ", lines.subList(Math.max(0, lines.size() - 3), lines.size()))
+                    .replaceAll("\\p{Cntrl}", " ");
+        }
+    }
+
+    /** Runs a process outside a job, and keeps its output in memory. */
+    public static Output capture(ProcessBuilder builder, Input input, Duration limit)
+            throws IOException, InterruptedException {
+        Path out = Files.createTempFile("catamaran-command", ".out");
+        Path err = Files.createTempFile("catamaran-command", ".err");
+        try {
+            Process process =
+                    start(builder.redirectOutput(out.toFile()).redirectError(err.toFile()), input);
+            try {
+                if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+                    throw new IOException(
+                            "%s did not end within %d s"
+                                    .formatted(builder.command().get(0), limit.toSeconds()));
+                }
+            } finally {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+            }
+            return new Output(
+                    process.exitValue(),
+                    SavedText.decode(Files.readAllBytes(out)),
+                    SavedText.decode(Files.readAllBytes(err)));
+        } finally {
+            Files.delete(out);
+            Files.delete(err);
+        }
+    }
+
+    /** Starts a process, and feeds it from another thread so that a hung one can be timed out. */
+    private static Process start(ProcessBuilder builder, Input input) throws IOException {
+        // a server that a command starts must not inherit the admin's password
+        builder.environment().remove("CATAMARAN_FROM_PASSWORD");
+        Process process = builder.start();
+        Thread feeder =
+                new Thread(
+                        () -> {
+                            try (OutputStream out = process.getOutputStream()) {
+                                input.writeTo(out);
+                            } catch (IOException cutOff) {
+                                // the process has ended or gets half an archive; its exit code
+                                // tells
+                            }
+                        },
+                        "command-input");
+        feeder.setDaemon(true);
+        feeder.start();
+        return process;
+    }
+
+    private void run(String what, ProcessBuilder builder, Input input, Path log)
+            throws IOException, StepFailedException, InterruptedException {
+        Files.writeString(
+                log,
+                "--- " + Instant.now() + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+        long offset = Files.size(log);
+        Process process = start(builder, input);
+        Files.writeString(pidFile(), identity(process.toHandle()));
+        long seconds = limit.toSeconds();
+        String failure = "";
+        if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+            List<ProcessHandle> children = process.descendants().toList();
+            process.destroyForcibly().waitFor();
+            children.forEach(ProcessHandle::destroyForcibly);
+            failure =
+                    ("did not end within %d s (timeouts.command) and was killed. It must not ask"
+                                    + " questions or keep a server in the foreground")
+                            .formatted(seconds);
+        } else if (process.exitValue() != 0) {
+            failure = "ended with exit code " + process.exitValue();
+        }
+        Files.delete(pidFile());
+        if (!failure.isEmpty()) {
+            throw new StepFailedException(
+                    "%s (%s) %s. Its output, all in %s:\n%s"
+                            .formatted(
+                                    what,
+                                    builder.command().get(0),
+                                    failure,
+                                    log,
+                                    tail(log, offset)));
+        }
+    }
+
+    private static String tail(Path log, long offset) throws IOException {
+        try (InputStream in = Files.newInputStream(log)) {
+            in.skipNBytes(Math.max(offset, Files.size(log) - TAIL_BYTES));
+            return quoted(SavedText.decode(in.readNBytes(TAIL_BYTES)));
+        }
+    }
+
+    /** Another program's output, set off for a message. */
+    public static String quoted(String output) {
+        return (output.isBlank() ? "(none)" : output.strip())
+                .lines()
+                .map(line -> "  | " + line.replaceAll("[\\p{Cntrl}&&[^\t]]", "?"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private Path pidFile() {
+        return folder.resolve("command.pid");
+    }
+
+    /** The start time tells the process from a later one with the same id. */
+    private static String identity(ProcessHandle process) {
+        return process.pid()
+                + " "
+                + process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    /** A command outlives a killed driver, and must not run beside its own repetition. */
+    private void awaitCommandOfKilledDriver()
+            throws IOException, StepFailedException, InterruptedException {
+        String noted = Files.exists(pidFile()) ? Files.readString(pidFile()) : "";
+        if (!noted.matches("\\d{1,18} \\d{1,18}")) {
+            return;
+        }
+        String[] parts = noted.split(" ", -1);
+        Optional<ProcessHandle> orphan =
+                ProcessHandle.of(Long.parseLong(parts[0]))
+                        .filter(process -> startedNear(process, Long.parseLong(parts[1])));
+        if (orphan.isPresent()) {
+            try {
+                orphan.get().onExit().get(limit.toSeconds(), TimeUnit.SECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                throw new StepFailedException(
+                        "a command of the interrupted run still runs, as process %s. End it first"
+                                .formatted(parts[0]));
+            }
+        }
+    }
+
+    /** Each JVM derives start times from the time of boot, which shifts with the clock. */
+    private static boolean startedNear(ProcessHandle process, long startedMs) {
+        return process.info()
+                .startInstant()
+                .filter(start -> Math.abs(start.toEpochMilli() - startedMs) < 5_000)
+                .isPresent();
+    }
+}

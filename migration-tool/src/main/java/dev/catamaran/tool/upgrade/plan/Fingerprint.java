@@ -1,0 +1,65 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * How a node treats its clients: the outcome of each probe by the probe's name, such as {@code
+ * anonymous-read: refused}. The cluster's is taken before the first step, and demanded at every
+ * gate.
+ */
+public record Fingerprint(Map<String, String> probes) {
+
+    public static final Fingerprint NONE = new Fingerprint(Map.of());
+
+    /** The outcome of a probe for a capability. Any other outcome is the server's error. */
+    public static final String WORKS = "works";
+
+    /** Begins the name of each probe whose outcome is a switch's value. */
+    public static final String SWITCH = "switch.";
+
+    /** Begins the name of each probe that calls without a login. */
+    public static final String ANONYMOUS = "anonymous-";
+
+    public static final String HEALTH_CHECKS = SWITCH + "healthCheckEnabled";
+
+    /** What all nodes have in common. A capability that they lack may appear later. */
+    public static Fingerprint sharedBy(Collection<Fingerprint> nodes) {
+        Map<String, String> shared = new TreeMap<>();
+        nodes.stream().findFirst().ifPresent(first -> shared.putAll(first.probes));
+        nodes.forEach(node -> shared.entrySet().retainAll(node.probes.entrySet()));
+        shared.entrySet()
+                .removeIf(
+                        probe ->
+                                !probe.getKey().startsWith(SWITCH)
+                                        && !probe.getKey().startsWith(ANONYMOUS)
+                                        && !probe.getValue().equals(WORKS));
+        return new Fingerprint(shared);
+    }
+
+    public boolean checksAre(boolean on) {
+        return Boolean.toString(on).equals(probes.get(HEALTH_CHECKS));
+    }
+
+    /** How a node deviates from this fingerprint, apart from the accepted probes. */
+    public List<String> deviations(String address, Fingerprint now, Set<String> accepted) {
+        List<String> deviations = new ArrayList<>();
+        new TreeMap<>(probes)
+                .forEach(
+                        (probe, before) -> {
+                            String outcome = now.probes.getOrDefault(probe, "unknown");
+                            if (!accepted.contains(probe) && !outcome.equals(before)) {
+                                deviations.add(
+                                        ("%s at %s was \"%s\" before the upgrade and is now"
+                                                        + " \"%s\". If you want that, add --accept"
+                                                        + " %s")
+                                                .formatted(probe, address, before, outcome, probe));
+                            }
+                        });
+        return deviations;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.catamaran.tool.upgrade.watch;
+
+/**
+ * An entry of a job's timeline.
+ *
+ * @param live of a sample, the instances that any node lists
+ * @param visible of a sample, those at the node that lists the fewest
+ */
+public record Event(long atMs, Kind kind, String text, int live, int visible) {
+
+    /** What happened. */
+    public enum Kind {
+        SAMPLE,
+        /** A symptom, recorded when it has ended. */
+        DISTURBANCE,
+        HARM,
+        UNDO
+    }
+
+    public static Event of(long atMs, Kind kind, String text) {
+        return new Event(atMs, kind, text, 0, 0);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.catamaran.tool.upgrade.watch;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the nodes showed to a client at about one moment. */
+public record Reading(List<NodeReading> nodes) {
+
+    /** How a node answered the list queries. */
+    public enum Answer {
+        LISTED,
+        /** The connection was refused. */
+        ABSENT,
+        /** It refused the driver's login, as it would refuse every client's. */
+        FORBIDDEN,
+        /** Any other failure, such as 503 during a start. */
+        FAILED
+    }
+
+    /** The kinds of write that canaries try. */
+    public enum Write {
+        PERSISTENT("persistent writes"),
+        EPHEMERAL("ephemeral registrations"),
+        CONFIG("config publishes");
+
+        private final String title;
+
+        Write(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    /**
+     * One node's part.
+     *
+     * @param error why it did not list; empty if it did
+     * @param instances the healthy ephemeral instances of the sampled services
+     * @param seesDown the servers that its member list has as DOWN
+     * @param failedWrites the error of each canary that failed through this node
+     */
+    public record NodeReading(
+            String address,
+            Answer answer,
+            String error,
+            Set<String> instances,
+            Set<String> seesDown,
+            Map<Write, String> failedWrites) {}
+
+    List<NodeReading> listing() {
+        return nodes.stream().filter(node -> node.answer() == Answer.LISTED).toList();
+    }
+
+    /** The instances that at least one node lists as healthy. */
+    public Set<String> live() {
+        Set<String> live = new HashSet<>();
+        listing().forEach(node -> live.addAll(node.instances()));
+        return live;
+    }
+
+    /** How many instances the node with the shortest list shows; empty if no node lists. */
+    public Optional<Integer> leastVisible() {
+        return listing().stream().map(node -> node.instances().size()).min(Integer::compare);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.catamaran.tool.upgrade.watch;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The symptoms of the readings so far, and which of them have lasted long enough to be harm. */
+public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
+
+    public static final Verdict HEALTHY = new Verdict(0, Map.of());
+
+    /** A symptom that returns within this time has not ended: lost instances flap. */
+    private static final long RELAPSE_MS = 5_000;
+
+    /** Nacos alone now and then lists one or two ended instances for too long at one server. */
+    private static final int DISPUTED_INSTANCES_THAT_HARM = 3;
+
+    /** A symptom, from its first reading to its latest. */
+    public record Episode(Symptom symptom, long firstMs, long lastMs, Duration limit) {
+
+        public Duration length() {
+            return Duration.ofMillis(lastMs - firstMs);
+        }
+    }
+
+    /** The verdict after one more reading. */
+    public Verdict after(Reading reading, long nowMs, Expectation expected) {
+        Map<String, Episode> next = new TreeMap<>(episodes);
+        next.values().removeIf(episode -> atMs - episode.lastMs() > RELAPSE_MS);
+        for (Symptom symptom : Symptom.of(reading, expected)) {
+            Episode earlier = next.get(symptom.id());
+            Duration limit = symptom.limit(expected);
+            next.put(
+                    symptom.id(),
+                    earlier == null
+                            ? new Episode(symptom, nowMs, nowMs, limit)
+                            : new Episode(
+                                    symptom,
+                                    earlier.firstMs(),
+                                    nowMs,
+                                    limit.compareTo(earlier.limit()) > 0
+                                            ? limit
+                                            : earlier.limit()));
+        }
+        return new Verdict(nowMs, next);
+    }
+
+    /** The harm in the latest reading, the oldest first; empty if there is none. */
+    public List<String> harm() {
+        List<Episode> overdue =
+                present().stream().filter(one -> one.length().compareTo(one.limit()) >= 0).toList();
+        boolean fewDisputed =
+                overdue.stream()
+                                .filter(Verdict::isDisputed)
+                                .map(one -> one.symptom().subject())
+                                .distinct()
+                                .count()
+                        < DISPUTED_INSTANCES_THAT_HARM;
+        return describe(overdue.stream().filter(one -> !(fewDisputed && isDisputed(one))).toList());
+    }
+
+    private static boolean isDisputed(Episode episode) {
+        return episode.symptom().kind() == Symptom.Kind.DISPUTED_INSTANCE;
+    }
+
+    private List<Episode> present() {
+        return episodes.values().stream().filter(one -> one.lastMs() == atMs).toList();
+    }
+
+    /** The episodes of an earlier verdict that are over in this one. */
+    public List<Episode> endedSince(Verdict earlier) {
+        return earlier.episodes.entrySet().stream()
+                .filter(
+                        entry -> {
+                            Episode now = episodes.get(entry.getKey());
+                            return now == null || now.firstMs() != entry.getValue().firstMs();
+                        })
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** One line for each episode, and one for all instances that a node lacks. */
+    public static List<String> describe(List<Episode> episodes) {
+        return episodes.stream()
+                .sorted(Comparator.comparingLong(Episode::firstMs))
+                .collect(groupingBy(Verdict::group, LinkedHashMap::new, toList()))
+                .values()
+                .stream()
+                .map(
+                        group ->
+                                "for %d s, %s"
+                                        .formatted(
+                                                group.get(0).length().toSeconds(),
+                                                group.get(0).symptom().describe(group.size() - 1)))
+                .toList();
+    }
+
+    private static String group(Episode episode) {
+        Symptom symptom = episode.symptom();
+        return symptom.kind().isOfInstance() ? symptom.node() : symptom.id();
+    }
+}

@@ -1,0 +1,381 @@
+# What the platform "hosts" does on one node. The driver sends this text over ssh for every action,
+# after assignments to the variables below, so nothing of it is installed. An action's own input
+# follows on standard input. Every action can be repeated.
+#
+#   address port companion   this node, and the companion if there is one
+#   home user unit           Nacos 1.x; the unit is "none" for a bare startup.sh
+#   java dir nacos2 heap     as in the upgrade file
+#   suffix                   tells the units of several nodes on one host apart
+set -euo pipefail
+cd /
+export LC_ALL=C
+
+MARK='# Written by catamaran upgrade.'
+
+fail() { echo "$*" >&2; exit 1; }
+
+as_root() {
+    if [ "$EUID" = 0 ]; then "$@"; else sudo -n "$@"; fi
+}
+
+as_user() {
+    if [ "$(id -un)" = "$user" ]; then
+        "$@"
+    elif [ "$EUID" = 0 ] && command -v runuser >/dev/null; then
+        runuser -u "$user" -- "$@"
+    else
+        sudo -n -u "$user" "$@"
+    fi
+}
+
+# Succeeds where the login may write as the servers' user, and uses root only where it may not.
+make_folder() {
+    as_user mkdir -p "$1" 2>/dev/null || { as_root mkdir -p "$1" && as_root chown "$user:" "$1"; }
+}
+
+catamaran() {
+    as_user env JAVA_HOME="$java" HOME="$dir" CATAMARAN_SETTINGS="$dir/settings.json" \
+        "$dir/catamaran/bin/catamaran" "$@"
+}
+
+# --- processes
+
+# The Java processes that have all these arguments.
+java_pids() {
+    local file argument
+    for file in $(grep -lszxF -- "$1" /proc/[0-9]*/cmdline); do
+        grep -qszE '(^|/)java$' "$file" || continue
+        for argument in "${@:2}"; do grep -qszxF -- "$argument" "$file" || continue 2; done
+        file=${file#/proc/}
+        echo "${file%/cmdline}"
+    done
+}
+
+pids_of() {
+    case $1 in
+    nacos1) java_pids "-Dnacos.home=$home" ;;
+    nacos2) java_pids "-Dnacos.home=$nacos2" ;;
+    catamaran) java_pids dev.catamaran.server.boot.CatamaranServer "$home" ;;
+    catamaran-companion) java_pids --companion-home "$dir/companion" ;;
+    esac
+}
+
+is_running() { grep -qsE '^State:\s+[^ZX]' "/proc/$1/status"; }
+
+# Ends processes, by force after a minute.
+end_processes() {
+    local pid deadline=$((SECONDS + 60))
+    for pid in "$@"; do as_user kill "$pid" 2>/dev/null || true; done
+    for pid in "$@"; do
+        while is_running "$pid"; do
+            ((SECONDS < deadline)) || as_user kill -KILL "$pid" || true
+            sleep 0.1
+        done
+    done
+}
+
+# Prints the local address and the inode of each socket of this node's port in a TCP state.
+sockets() {
+    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null |
+        awk -v port="$(printf ':%04X$' "$port")" -v state="$1" '$2 ~ port && $4 == state { print $2, $10 }' || true
+}
+
+# The unit that runs a process as its own, and not as the child of a login or of rc.local.
+unit_of() {
+    local name
+    name=$(sed -n 's#.*/system\.slice/\(.*/\)\{0,1\}\([^/]*\)\.service$#\2#p' "/proc/$1/cgroup" | tail -n 1)
+    if [ -n "$name" ] && systemctl show -p MainPID -p ExecStart "$name" | grep -iE "^MainPID=$1\$|nacos" >/dev/null; then
+        echo "$name"
+    else
+        echo none
+    fi
+}
+
+java_major() {
+    "$1/bin/java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' || true
+}
+
+# --- looking, as lines of KEY=VALUE
+
+describe_process() {
+    local parent
+    parent=$(awk '/^PPid:/ { print $2 }' "/proc/$1/status")
+    echo "pid=$1"
+    echo "user=$(stat -c %U "/proc/$1")"
+    echo "unit=$(unit_of "$1")"
+    echo "parent=$(cat "/proc/$parent/comm" 2>/dev/null)"
+    echo "container=$(awk '/^NSpid:/ { print (NF > 2) }' "/proc/$1/status")"
+    tr '\0' '\n' <"/proc/$1/cmdline" | sed -n 's/^-Dnacos\.home=/home=/p; s/^-Xmx/heap=/p'
+}
+
+discover() {
+    local file pid candidates=() inode folder
+    for file in $(grep -lsz '^-Dnacos\.home=' /proc/[0-9]*/cmdline); do
+        pid=${file#/proc/}
+        grep -qszE '(^|/)java$' "$file" && candidates+=("${pid%/cmdline}")
+    done
+    inode=$(sockets 0A | awk '{ print $2; exit }')
+    for pid in ${candidates[@]+"${candidates[@]}"}; do
+        user=$(stat -c %U "/proc/$pid")
+        if [ ${#candidates[@]} = 1 ] || as_user ls -l "/proc/$pid/fd" | grep -F "socket:[$inode]" >/dev/null; then
+            describe_process "$pid"
+            echo "user-home=$(getent passwd "$user" | cut -d: -f6)"
+            home=$(tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n 's/^-Dnacos\.home=//p' | tail -n 1)
+            if as_user test -w "${home%/*}/" || as_root true 2>/dev/null; then echo beside-home=1; fi
+            break
+        fi
+    done
+    for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /usr/local/j* /opt/j* /opt/java/*; do
+        if [ -x "$folder/bin/java" ] && as_user test -x "$folder/bin/java"; then
+            echo "java-$(java_major "$folder")=$folder"
+        fi
+    done
+}
+
+free_mb() {
+    local existing=$1
+    until [ -e "$existing" ]; do existing=$(dirname "$existing"); done
+    df -Pm "$existing" | awk 'NR == 2 { print $4 }'
+}
+
+facts() {
+    local pid name
+    for name in tar gzip setsid awk; do command -v "$name" >/dev/null || echo "missing=$name"; done
+    as_user true 2>/dev/null || { echo "as-user=0"; return; }
+    if as_root true 2>/dev/null; then echo root=1; fi
+    for pid in $(pids_of nacos1); do describe_process "$pid"; done
+    for name in catamaran catamaran-companion nacos2; do
+        [ -z "$(pids_of $name)" ] || echo "runs-$name=1"
+        if [ "$unit" != none ] && systemctl cat "$name$suffix" >/dev/null 2>&1 &&
+            ! grep -qsF "$MARK" "/etc/systemd/system/$name$suffix.service"; then
+            echo "foreign-unit=$name$suffix"
+        fi
+    done
+    if as_user test -d "$home/conf"; then echo home-found=1; fi
+    if as_user test -w "$home/data"; then echo home-writable=1; fi
+    echo "data-mb=$(as_user du -smL "$home/data" 2>/dev/null | cut -f1)"
+    echo "data-filesystem=$(as_user stat -fLc %T "$home/data" 2>/dev/null)"
+    echo "free-mb=$(free_mb "$dir")"
+    echo "memory-mb=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)"
+    echo "connections=$(sockets 01 | wc -l)"
+    echo "java=$(as_user bash -c "$(declare -f java_major); java_major \"\$0\"" "$java")"
+    echo "stamp-catamaran=$(as_user cat "$dir/catamaran/.catamaran-stamp" 2>/dev/null)"
+    echo "stamp-nacos2=$(as_user cat "$nacos2/.catamaran-stamp" 2>/dev/null)"
+    echo "nacos2-files=$(as_user ls -A "$nacos2" 2>/dev/null | wc -l)"
+    if as_user test -e "$nacos2/data"; then echo nacos2-data=1; fi
+    if as_user test -e "$nacos2/.catamaran-stamp.new"; then echo nacos2-unfinished=1; fi
+}
+
+# Saves the running server's real settings, and how to start it again.
+settings() {
+    local pid
+    pid=$(pids_of nacos1 | head -n 1)
+    if [ -n "$pid" ]; then
+        as_user bash -c 'umask 077; mkdir -p "$1" && cd "$1" &&
+            cat "/proc/$0/cmdline" >cmdline && cat "/proc/$0/environ" >environ &&
+            readlink "/proc/$0/cwd" >cwd' "$pid" "$dir/nacos1"
+        # a member answers on every interface only if Nacos did
+        sockets 0A | awk '{ print ($1 ~ /^0+:/ ? "all" : "address"); exit }' | as_user tee "$dir/listen" >/dev/null
+    fi
+    as_user env JAVA_HOME="$java" HOME="$dir" "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
+        ${pid:+--pid "$pid"} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
+}
+
+schema_version() {
+    if as_user grep -qs config_info_gray "$nacos2/conf/mysql-schema.sql"; then echo 2.5; else echo 2.4; fi
+}
+
+# --- installing
+
+# unpack FOLDER STAMP TAR-OPTION...: the stamp is written last, and marks a whole copy.
+unpack() {
+    make_folder "$dir"
+    as_user chmod 700 "$dir"
+    make_folder "$1"
+    as_user bash -euc 'cd "$0"; : >.catamaran-stamp.new
+        find . -mindepth 1 -maxdepth 1 ! -name .catamaran-stamp.new -exec rm -rf {} +
+        tar -x --no-same-owner -f - "${@:2}"
+        echo "$1" >.catamaran-stamp.new; mv .catamaran-stamp.new .catamaran-stamp' "$@"
+}
+
+backup_running() {
+    local file=$dir/backup/home-$(date -u +%Y%m%dT%H%M%SZ).tar
+    settings --json >/dev/null
+    as_user mkdir -p "$dir/backup"
+    # tar ends with 1 when a file changed while it was read, which a running server's do
+    as_user tar -chf "$file" -C "$home" --exclude=data/config-data --exclude=data/tenant-config-data \
+        conf data || [ $? = 1 ]
+    # shortens the member's start, and so the gap
+    as_user test -f "$dir/catamaran/libexec/server/classes.jsa" || catamaran warm-up || true
+}
+
+# --- starting and stopping
+
+# start NAME TYPE COMMAND...: as a unit if Nacos 1.x had one, else as a detached process.
+start() {
+    local name=$1 type=$2 pid=''
+    shift 2
+    as_user mkdir -p "$dir/logs"
+    as_user rm -f "$dir/$name.pid"
+    if [ "$unit" = none ]; then
+        as_user env JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json" \
+            CATAMARAN_JAVA_OPTS="-Xmx${heap}m" setsid bash -c 'cd "$0"; ulimit -n "$(ulimit -Hn)"
+                if [ "$1" = nacos2 ]; then set -a; . "$2/conf/catamaran.env"; cd "$2"; fi
+                "${@:3}" </dev/null >>"$0/logs/$1.out" 2>&1 &
+                if [ "$1" = nacos2 ]; then wait $!; else echo $! >"$1.pid"; fi' \
+            "$dir" "$name" "$nacos2" "$@" </dev/null
+    else
+        write_unit "$name" "$type" "$@"
+        as_root systemctl daemon-reload
+        as_root systemctl reset-failed "$name$suffix" 2>/dev/null || true
+        as_root systemctl start "$name$suffix" || fail "$(server_log "$name")"
+        as_root systemctl enable --quiet --no-reload "$name$suffix"
+        pid=$(systemctl show -p MainPID "$name$suffix" | cut -d= -f2)
+    fi
+    if [ "$name" = nacos2 ]; then
+        # startup.sh may return before its child has become Java
+        for _ in 1 2 3 4 5; do pid=$(pids_of nacos2); [ -z "$pid" ] || break; sleep 0.2; done
+        pid=${pid:-0}
+    fi
+    [ -z "$pid" ] || echo "$pid" | as_user tee "$dir/$name.pid" >/dev/null
+}
+
+write_unit() {
+    local name=$1 type=$2 own
+    shift 2
+    if [ "$name" = nacos2 ]; then
+        own="WorkingDirectory=$nacos2"$'\n'"EnvironmentFile=$nacos2/conf/catamaran.env"
+    else
+        own="WorkingDirectory=$dir"$'\n'"RestartPreventExitStatus=2 3"$'\n'
+        own+="Environment=CATAMARAN_SETTINGS=$dir/settings.json CATAMARAN_JAVA_OPTS=-Xmx${heap}m"
+    fi
+    as_root tee "/etc/systemd/system/$name$suffix.service" >/dev/null <<UNIT
+$MARK
+[Unit]
+Description=$name of the Nacos node $address
+Wants=network-online.target
+After=network-online.target
+
+[Service]
+Type=$type
+User=$user
+Environment=JAVA_HOME=$java
+$own
+ExecStart=$*
+SuccessExitStatus=143
+Restart=on-failure
+RestartSec=5
+LimitNOFILE=65536
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+}
+
+stop() {
+    if grep -qsF "$MARK" "/etc/systemd/system/$1$suffix.service"; then
+        as_root systemctl disable --quiet --no-reload "$1$suffix"
+        as_root systemctl stop "$1$suffix"
+    fi
+    end_processes $(pids_of "$1")
+}
+
+# The unit is disabled too, so that a reboot does not bring Nacos 1.x back.
+stop_nacos1() {
+    if [ "$unit" != none ]; then
+        if systemctl is-enabled --quiet "$unit"; then
+            as_user touch "$dir/nacos1/was-enabled"
+            as_root systemctl disable --quiet "$unit"
+        fi
+        as_root systemctl stop "$unit"
+    fi
+    end_processes $(pids_of nacos1)
+}
+
+# Without a unit, the saved command line is the only record of the options that it was given.
+start_nacos1() {
+    if [ "$unit" != none ]; then
+        if as_user test -e "$dir/nacos1/was-enabled"; then as_root systemctl enable --quiet "$unit"; fi
+        as_root systemctl start "$unit"
+    elif [ -z "$(pids_of nacos1)" ]; then
+        as_user env -i setsid /bin/bash -euc 'arguments=() dotted=()
+            while IFS= read -rd "" one; do arguments+=("$one"); done <"$0/cmdline"
+            cd "$(<"$0/cwd")" || cd /
+            while IFS= read -rd "" one; do export "$one" 2>/dev/null || dotted+=("$one"); done <"$0/environ"
+            nohup env ${dotted[@]+"${dotted[@]}"} "${arguments[@]}" </dev/null >>"$1/logs/start.out" 2>&1 &' \
+            "$dir/nacos1" "$home" </dev/null
+    fi
+}
+
+server_log() {
+    {
+        if [ "$1" = nacos2 ]; then
+            as_user tail -qn 400 "$nacos2/logs/nacos.log" "$nacos2/logs/start.out" |
+                grep -E '^Caused by|ERROR' | awk '!seen[$0]++' | tail -n 8 || true
+        fi
+        if [ "$unit" = none ]; then
+            as_user tail -n 12 "$dir/logs/$1.out"
+        else
+            as_root journalctl --no-pager -o cat -n 12 -u "$1$suffix"
+        fi
+    } 2>/dev/null | cut -c1-500 | sed -E 's/((password|secret|token)[[:alnum:]._-]*=)[^ &]+/\1***/Ig' || true
+}
+
+# Prints "ended" and the end of the log if the process that was started has ended.
+log_if_ended() {
+    local pid
+    pid=$(as_user cat "$dir/$1.pid")
+    is_running "$pid" || { echo ended; server_log "$1"; }
+}
+
+action=$1
+shift
+case $action in
+discover) discover ;;
+facts) facts ;;
+settings) settings "$@" ;;
+schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json ;;
+ports) catamaran upgrade ports --json "$@" ;;
+log-if-ended) log_if_ended "$1" ;;
+install-catamaran) unpack "$dir/catamaran" "$1" ;;
+install-java) unpack "$java" "$1" ;;
+install-nacos2) unpack "$nacos2" "$1" -z --strip-components=1 ;;
+
+check-node) catamaran --version ;;
+backup-database)
+    as_user mkdir -p "$dir/backup"
+    catamaran schema dump --home "$home" --out "$dir/backup/database-$(date -u +%Y%m%dT%H%M%SZ).sql"
+    ;;
+schema) catamaran schema apply --home "$home" --to "$(schema_version)" --journal "$dir/journal" ;;
+start-companion)
+    start catamaran-companion simple "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" \
+        --home "$home" --address "$companion" --companion-home "$dir/companion" --start
+    ;;
+stop-companion) stop catamaran-companion ;;
+prove-nacos2)
+    catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" --java-home "$java" \
+        --work-dir "$dir/trial"
+    ;;
+backup-running) backup_running ;;
+stop-nacos1) stop_nacos1 ;;
+prepare-catamaran)
+    # only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
+    as_user test -d "$home/data/protocol/raft/naming_persistent_service" ||
+        catamaran upgrade home for-catamaran "$home"
+    ;;
+start-catamaran)
+    start catamaran simple "$dir/catamaran/bin/catamaran" serve --home "$home" --address "$address" \
+        --set "catamaran.listen=$(as_user cat "$dir/listen" 2>/dev/null || echo address)" \
+        ${companion:+--set "catamaran.config.upstream=http://$companion"}
+    ;;
+stop-catamaran) stop catamaran ;;
+prepare-nacos2) catamaran upgrade home for-nacos2 "$home" --nacos "$nacos2" --address "$address" ;;
+start-nacos2) start nacos2 forking /bin/bash "$nacos2/bin/startup.sh" ;;
+stop-nacos2) stop nacos2 ;;
+prepare-return) catamaran upgrade home back-from-nacos2 "$home" --nacos "$nacos2" ;;
+pack-records) catamaran upgrade home pack "$home" ;;
+unpack-records) catamaran upgrade home unpack "$home" ;;
+prepare-nacos1) catamaran upgrade home for-nacos1 "$home" ;;
+start-nacos1) start_nacos1 ;;
+*) fail "there is no action $action" ;;
+esac

@@ -1,0 +1,70 @@
+package dev.catamaran.tool.upgrade.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.Driver.Outcome;
+import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Event;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class UpgradeReportTest {
+
+    private static final List<Event> HARMED =
+            List.of(
+                    new Event(1_000, Event.Kind.SAMPLE, "", 60, 60),
+                    new Event(21_000, Event.Kind.SAMPLE, "", 60, 45),
+                    Event.of(25_000, Event.Kind.HARM, "a does not list <b>orders</b>"));
+
+    private static String html(Outcome outcome, List<Event> events) {
+        JobProgress progress =
+                new JobProgress(
+                        outcome == Outcome.ROLLED_BACK,
+                        List.of(Step.of(Step.Kind.SCHEMA), new Step(Step.Kind.NACOS1, 1)),
+                        List.of(
+                                new StepResult("schema", "", 1_000, 2_000, ""),
+                                new StepResult("nacos1-1", "a", 90_000, 99_000, "")),
+                        Map.of(),
+                        List.of(),
+                        List.of(
+                                new StepResult(
+                                        "catamaran-1", "a", 10_000, 80_000, "b sees a as DOWN")));
+        return new UpgradeReport(
+                        "job",
+                        List.of("a"),
+                        new Result(outcome, "", progress),
+                        events,
+                        List.of("A unit stays."))
+                .html("catamaran 1", Instant.EPOCH);
+    }
+
+    @Test
+    void onlyAnUpgradeWithoutHarmIsGreen() {
+        assertThat(html(Outcome.UPGRADED, List.of())).contains("verdict good");
+        assertThat(html(Outcome.UPGRADED, HARMED))
+                .doesNotContain("verdict good")
+                .contains("There was harm");
+        assertThat(html(Outcome.ROLLED_BACK, List.of()))
+                .doesNotContain("verdict good")
+                .contains("The last stop was at catamaran-1");
+    }
+
+    @Test
+    void oneTimelineTellsTheHarmTheStopTheRollbackAndWhatRemains() {
+        assertThat(html(Outcome.ROLLED_BACK, HARMED))
+                .containsSubsequence(
+                        "at worst it lacked 15",
+                        "<h2>Timeline",
+                        "<td>schema",
+                        "b sees a as DOWN",
+                        "does not list &lt;b&gt;orders",
+                        "roll back: put Nacos 1.x back",
+                        "The database keeps",
+                        "A unit stays.");
+    }
+}
