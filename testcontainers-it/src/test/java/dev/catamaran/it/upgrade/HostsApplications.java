@@ -43,7 +43,10 @@ final class HostsApplications {
     private static final List<String> SERVICES = Applications.SERVICES;
     private static final List<String> STORES = PersistentWriter.SERVICES;
     private static final int PORT = 8080;
-    private static final int DEPLOYED_AT_ONCE = 6;
+
+    /** All of these end during a long step, which must stay within the default allow-missing. */
+    private static final int DEPLOYED_AT_ONCE = 5;
+
     private static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
