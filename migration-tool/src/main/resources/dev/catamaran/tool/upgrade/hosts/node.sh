@@ -205,8 +205,13 @@ backup_running() {
     # tar ends with 1 when a file changed while it was read, which a running server's do
     as_user tar -chf "$file" -C "$home" --exclude=data/config-data --exclude=data/tenant-config-data \
         conf data || [ $? = 1 ]
-    # shortens the member's start, and so the gap
-    as_user test -f "$dir/catamaran/libexec/server/classes.jsa" || catamaran warm-up || true
+}
+
+# Shortens the member's start, and so the gap. It takes half a minute, which no step waits for.
+warm_up() {
+    as_user test -f "$dir/catamaran/libexec/server/classes.jsa" && return
+    as_user env JAVA_HOME="$java" HOME="$dir" setsid bash -c 'nice "$0" warm-up >/dev/null 2>&1 &' \
+        "$dir/catamaran/bin/catamaran" </dev/null
 }
 
 # --- starting and stopping
@@ -280,16 +285,31 @@ stop() {
     end_processes $(pids_of "$1")
 }
 
-# The unit is disabled too, so that a reboot does not bring Nacos 1.x back.
+# Nacos closes its port and its raft at once, and then waits half a minute for idle thread pools.
+# That would be most of the gap at the last server, so it gets two seconds after the port has closed.
 stop_nacos1() {
-    if [ "$unit" != none ]; then
+    local pids pid deadline=$((SECONDS + 60))
+    pids=$(pids_of nacos1)
+    if [ "$unit" = none ]; then
+        for pid in $pids; do as_user kill "$pid" || true; done
+    else
+        # disabled too, so that a reboot does not bring Nacos 1.x back
         if systemctl is-enabled --quiet "$unit"; then
             as_user touch "$dir/nacos1/was-enabled"
             as_root systemctl disable --quiet "$unit"
         fi
-        as_root systemctl stop "$unit"
+        as_root systemctl stop --no-block "$unit"
     fi
-    end_processes $(pids_of nacos1)
+    for pid in $pids; do
+        while is_running "$pid" && [ -n "$(sockets 0A)" ] && ((SECONDS < deadline)); do sleep 0.1; done
+        for _ in {1..20}; do ! is_running "$pid" || sleep 0.1; done
+        ! is_running "$pid" || as_user kill -KILL "$pid" || true
+    done
+    if [ "$unit" != none ]; then
+        as_root systemctl stop "$unit"
+        as_root systemctl reset-failed "$unit" 2>/dev/null || true
+    fi
+    end_processes $pids
 }
 
 # Without a unit, the saved command line is the only record of the options that it was given.
@@ -355,6 +375,7 @@ stop-companion) stop catamaran-companion ;;
 prove-nacos2)
     catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" --java-home "$java" \
         --work-dir "$dir/trial"
+    warm_up
     ;;
 backup-running) backup_running ;;
 stop-nacos1) stop_nacos1 ;;

@@ -15,9 +15,16 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +89,60 @@ class UpgradeJobTest {
                     .content()
                     .contains("Upgraded", "catamaran 1", "&lt;script&gt;said the node", "0 removed")
                     .doesNotContain("<script");
+        }
+    }
+
+    /** Release 6cde4387 wrote these files when the first member of a simulation did not start. */
+    @Test
+    void theFileAndTheUnfinishedJobOfAReleaseGoOn() throws Exception {
+        Path released = Path.of(getClass().getResource("job-6cde4387").toURI());
+        UpgradeFile file = UpgradeFileReader.read(released.resolve("upgrade.yaml"));
+        String node = "10.0.0.2:8848";
+        commands.run(CommandName.SCHEMA, node);
+        commands.run(CommandName.START_COMPANION, "10.0.0.1:8858");
+        for (int i = 0; i < 3; i++) {
+            observer.ticker().pause(Duration.ofSeconds(30));
+        }
+        commands.run(CommandName.STOP_NACOS1, node);
+        UpgradeJob job =
+                new UpgradeJob(
+                        new Observer(file, observer.cluster(), observer.ticker(), line -> {}),
+                        released,
+                        folder,
+                        "2");
+        try (Journal journal = Journal.open(JournalPlace.file(folder.resolve("journal")))) {
+            String id =
+                    journal.create(
+                            "upgrade",
+                            "anna",
+                            "here",
+                            new TreeMap<>(
+                                    Map.of(
+                                            "cluster",
+                                            String.join(",", file.addresses()),
+                                            "folder",
+                                            folder.toString())));
+            Files.createDirectory(folder.resolve(id));
+            for (String name : List.of("progress.json", "baseline.json", "before.jsonl")) {
+                Files.copy(released.resolve(name), folder.resolve(id).resolve(name));
+            }
+            Optional<Job> unfinished = job.unfinished(journal);
+
+            UpgradeJob.Ending ending =
+                    job.run(
+                            journal,
+                            unfinished,
+                            job.admit(unfinished, false, false),
+                            jobFolder -> commands,
+                            new Driver.Options(
+                                    Optional.empty(), false, false, any -> true, "anna", "here"));
+
+            assertThat(ending.job()).isEqualTo(id);
+            assertThat(ending.result().outcome())
+                    .as(ending.result().message())
+                    .isEqualTo(Outcome.UPGRADED);
+            assertThat(ending.result().progress().done().get(4).node()).isEqualTo(node);
+            assertThat(ending.report().orElseThrow()).content().contains("ended with exit code 1");
         }
     }
 }
