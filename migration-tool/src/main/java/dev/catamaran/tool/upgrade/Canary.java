@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An instance or a config that the driver writes for itself. Each has a service of its own, since
- * Nacos 1.x overwrites close changes of one service.
+ * An instance or a config that the driver writes for itself. Each persistent one has a service of
+ * its own, since Nacos 1.x overwrites close changes of one service.
  *
  * @param number the node through which it is written, from 1
  * @param ofWatcher whether the watcher writes it, and not a gate
@@ -29,6 +29,11 @@ public record Canary(Kind kind, int number, boolean ofWatcher) {
 
     /** Its service name or data id. */
     public String name() {
+        if (kind == Kind.EPHEMERAL) {
+            // Shared, so that the watcher's instance keeps the service from becoming empty between
+            // two gates: Nacos 1.3 removes an empty one, and may never replicate it again.
+            return "ephemeral-" + number;
+        }
         String role = ofWatcher ? "-watch-" : "-canary-";
         return equals(LOCK) ? "lock" : kind.name().toLowerCase(Locale.ROOT) + role + number;
     }

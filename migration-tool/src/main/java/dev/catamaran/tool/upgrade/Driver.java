@@ -216,7 +216,7 @@ public final class Driver {
                 job.clearMark(BEGAN);
                 return Outcome.UNCONFIRMED;
             }
-            StepResult result = result(step, take(step) + watcher.gaps());
+            StepResult result = result(step, take(step) + watcher.endStep());
             job.update(progress -> progress.withDone(result));
             observer.log()
                     .accept(

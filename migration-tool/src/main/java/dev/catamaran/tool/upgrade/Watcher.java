@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.watch.Absences;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import dev.catamaran.tool.upgrade.watch.Reading;
@@ -9,6 +11,7 @@ import dev.catamaran.tool.upgrade.watch.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,6 +47,8 @@ final class Watcher implements Observer.Alarm {
 
     // guarded by this
     private Verdict verdict = Verdict.HEALTHY;
+    private Absences absences = Absences.NONE;
+    private final Map<String, Long> returnedInStep = new TreeMap<>();
     private List<String> harm = List.of();
     private final Map<String, Duration> longestGaps = new TreeMap<>();
     private Event lastSample = Event.of(0, Event.Kind.SAMPLE, "");
@@ -59,7 +64,8 @@ final class Watcher implements Observer.Alarm {
      * Watches from now on, as a new step begins.
      *
      * @param stopsTheStep whether harm ends the step; otherwise it is only recorded
-     * @param withCanaries whether every reading also writes through every node
+     * @param withCanaries whether persistent and config canaries are sent too, besides ephemeral
+     *     ones
      */
     synchronized void watch(boolean stopsTheStep, boolean withCanaries) {
         armed = stopsTheStep;
@@ -103,6 +109,7 @@ final class Watcher implements Observer.Alarm {
             running.run();
             synchronized (this) {
                 recordDisturbances(List.copyOf(verdict.episodes().values()));
+                recordReturns();
                 verdict = Verdict.HEALTHY;
             }
         }
@@ -128,8 +135,9 @@ final class Watcher implements Observer.Alarm {
         return unmet;
     }
 
-    /** For how long canaries failed in this step; empty if none did. */
-    synchronized String gaps() {
+    /** Completes the step's timeline, and says for how long canaries failed; empty if none did. */
+    synchronized String endStep() {
+        recordReturns();
         return longestGaps.entrySet().stream()
                 .map(
                         gap ->
@@ -165,7 +173,9 @@ final class Watcher implements Observer.Alarm {
     }
 
     private List<Canary> canaries() {
-        return sendsCanaries ? Canary.ofWatcher(observer.file()) : List.of();
+        return Canary.ofWatcher(observer.file()).stream()
+                .filter(canary -> sendsCanaries || canary.kind() == Canary.Kind.EPHEMERAL)
+                .toList();
     }
 
     private synchronized void judge(Reading reading, Expectation during) {
@@ -173,6 +183,9 @@ final class Watcher implements Observer.Alarm {
         Verdict earlier = verdict;
         verdict = earlier.after(reading, now, during);
         recordDisturbances(verdict.endedSince(earlier));
+        absences = absences.after(reading, now);
+        absences.returned()
+                .forEach((instance, awayMs) -> returnedInStep.merge(instance, awayMs, Math::max));
         for (Verdict.Episode episode : verdict.episodes().values()) {
             if (episode.symptom().kind() == Symptom.Kind.FAILED_WRITE) {
                 longestGaps.merge(
@@ -209,6 +222,29 @@ final class Watcher implements Observer.Alarm {
             record(Event.Kind.HARM, String.join("\n", found));
         }
         harm = found;
+    }
+
+    /** It is harm if more came back than applications may restart, but too late for an undo. */
+    private void recordReturns() {
+        returnedInStep.keySet().removeIf(instance -> instance.contains(Canary.GROUP));
+        if (!returnedInStep.isEmpty()) {
+            boolean many =
+                    returnedInStep.size() > 1
+                            && returnedInStep.size() * 100.0
+                                    > absences.live().size()
+                                            * observer.file().allowedMissing().ephemeral();
+            String text =
+                    "%d instances were missing at every node for up to %d s, and came back. Unless their applications restarted, consumers lacked them: %s"
+                            .formatted(
+                                    returnedInStep.size(),
+                                    Collections.max(returnedInStep.values()) / 1000,
+                                    Baseline.some(returnedInStep.keySet()));
+            if (many) {
+                observer.log().accept("  harm: " + text);
+            }
+            record(many ? Event.Kind.HARM : Event.Kind.DISTURBANCE, text);
+            returnedInStep.clear();
+        }
     }
 
     private void recordDisturbances(List<Verdict.Episode> ended) {

@@ -442,7 +442,13 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
                             machine.refusesLogins ? "token invalid" : "",
                             listed,
                             down,
-                            machine.failsWrites && !sent.isEmpty()
+                            machine.failsWrites
+                                            && sent.stream()
+                                                    .anyMatch(
+                                                            one ->
+                                                                    one.kind()
+                                                                            == Canary.Kind
+                                                                                    .PERSISTENT)
                                     ? Map.of(Write.PERSISTENT, "503")
                                     : Map.of()));
         }

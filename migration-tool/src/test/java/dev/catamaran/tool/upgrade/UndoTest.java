@@ -247,6 +247,29 @@ class UndoTest {
     }
 
     @Test
+    void instancesThatVanishEverywhereAndReturnAreReportedAsHarm() {
+        Set<String> all = Set.copyOf(cluster.ephemeral);
+        plant(
+                run,
+                "start-nacos2",
+                1,
+                nacos -> {
+                    long droppedMs = cluster.nowMs();
+                    cluster.ephemeral.removeIf(instance -> instance.startsWith("app-1"));
+                    cluster.hook =
+                            what ->
+                                    cluster.ephemeral.addAll(
+                                            cluster.nowMs() > droppedMs + 10_000 ? all : Set.of());
+                });
+
+        run.assertEndsOn(Software.NACOS_2, run.upgrade(), "it has passed");
+        assertThat(events(run, Event.Kind.HARM))
+                .singleElement()
+                .asString()
+                .contains("11 instances were missing at every node");
+    }
+
+    @Test
     void withoutTheKeyHarmIsRecordedAndNothingIsUndone() {
         run.undoesHarm = false;
         plant(run, "start-catamaran", 1, Fault.LACKS_AN_INSTANCE.plant);

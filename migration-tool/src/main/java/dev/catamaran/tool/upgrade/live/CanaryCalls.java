@@ -37,6 +37,7 @@ record CanaryCalls(LiveServer server, Canary canary) {
     Optional<String> read() throws IOException {
         if (canary.kind() != Canary.Kind.CONFIG) {
             return InventoryReader.hosts(server, service(canary)).stream()
+                    .filter(host -> host.ip().equals(ip()))
                     .map(host -> host.metadata() == null ? null : host.metadata().get(VALUE))
                     .filter(Objects::nonNull)
                     .findFirst();
@@ -83,11 +84,13 @@ record CanaryCalls(LiveServer server, Canary canary) {
     /** Nacos 2.x keeps HTTP instances by address, so each canary has its own. */
     private ServerCall instance(String method) {
         return named(ServerCall.of(method, "/v1/ns/instance"))
-                .inQuery(
-                        "ip",
-                        (canary.ofWatcher() ? "127.0.1." : "127.0.0.") + (canary.number() + 1))
+                .inQuery("ip", ip())
                 .inQuery("port", Integer.toString(PORT))
                 .inQuery("ephemeral", Boolean.toString(canary.kind() == Canary.Kind.EPHEMERAL));
+    }
+
+    private String ip() {
+        return (canary.ofWatcher() ? "127.0.1." : "127.0.0.") + (canary.number() + 1);
     }
 
     private ServerCall config(String method) {
