@@ -1,10 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Time as the driver sees it, which a simulation replaces. */
@@ -29,22 +27,15 @@ public interface Ticker {
                 @Override
                 public Runnable repeat(Duration interval, Runnable task) {
                     ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-                    ScheduledFuture<?> rounds =
-                            thread.scheduleWithFixedDelay(
-                                    task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+                    thread.scheduleWithFixedDelay(
+                            task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
                     return () -> {
-                        boolean failed = rounds.isDone();
                         thread.shutdown();
                         try {
                             thread.awaitTermination(1, TimeUnit.MINUTES);
-                            if (failed) {
-                                rounds.get();
-                            }
                         } catch (InterruptedException e) {
                             thread.shutdownNow();
                             Thread.currentThread().interrupt();
-                        } catch (ExecutionException bug) {
-                            throw new IllegalStateException(bug.getCause());
                         }
                     };
                 }

@@ -169,6 +169,9 @@ final class Watcher implements Observer.Alarm {
             judge(observer.cluster().observe(observer.file().addresses(), canaries()), during);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (RuntimeException bug) {
+            // it would end the thread's schedule, and the upgrade would go on unwatched
+            harmed(List.of("the cluster cannot be watched: " + bug));
         }
     }
 

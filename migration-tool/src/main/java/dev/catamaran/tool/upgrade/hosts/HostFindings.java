@@ -138,6 +138,12 @@ final class HostFindings {
                     host.nacos2() + " holds files that the driver did not put there",
                     "name a new or empty folder as nacos2");
         }
+        if (facts.number("dir-files") > 0 && !facts.is("dir-own")) {
+            add(
+                    "folder-exists",
+                    host.dir() + " holds files that the driver did not put there",
+                    "name a new or empty folder as dir");
+        }
         if (facts.number("java") < LEAST_JAVA && !copiesJava(host)) {
             add(
                     "java",

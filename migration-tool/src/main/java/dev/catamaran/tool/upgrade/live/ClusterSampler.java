@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.LiveRegistry;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.watch.Reading;
@@ -45,6 +46,7 @@ final class ClusterSampler implements AutoCloseable {
     private final Map<String, NodeReader> readers = new HashMap<>();
     private final Map<Canary, Future<?>> writes = new HashMap<>();
     private volatile List<ServiceKey> sample = List.of();
+    private volatile boolean sampled;
 
     ClusterSampler(Function<String, NodeReader> connect) {
         this.connect = connect;
@@ -52,9 +54,11 @@ final class ClusterSampler implements AutoCloseable {
 
     /** Chooses the sample by hash, so that it is spread over all owners and changes little. */
     void sampleFrom(Collection<ServiceKey> services) {
+        sampled = true;
         if (!services.isEmpty()) {
             sample =
                     services.stream()
+                            .filter(key -> !key.group().equals(Canary.GROUP))
                             .sorted(
                                     Comparator.comparingInt(
                                             key -> key.toString().hashCode() * 0x9E3779B9))
@@ -64,6 +68,20 @@ final class ClusterSampler implements AutoCloseable {
     }
 
     Reading read(List<String> nodes, List<Canary> canaries) throws InterruptedException {
+        for (String address : sampled ? List.<String>of() : nodes) {
+            try {
+                // a resumed step has read no inventory yet
+                sampleFrom(
+                        LiveRegistry.connect(
+                                        readers.computeIfAbsent(address, connect).server(),
+                                        Set.of(),
+                                        1)
+                                .serviceKeys());
+                break;
+            } catch (IOException down) {
+                // the next node lists the same services
+            }
+        }
         List<ServiceKey> services = new ArrayList<>(sample);
         canaries.stream()
                 .filter(canary -> canary.kind() == Canary.Kind.EPHEMERAL)

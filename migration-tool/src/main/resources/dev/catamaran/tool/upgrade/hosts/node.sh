@@ -161,6 +161,8 @@ facts() {
     echo "java=$(as_user bash -c "$(declare -f java_major); java_major \"\$0\"" "$java")"
     echo "stamp-catamaran=$(as_user cat "$dir/catamaran/.catamaran-stamp" 2>/dev/null)"
     echo "stamp-nacos2=$(as_user cat "$nacos2/.catamaran-stamp" 2>/dev/null)"
+    echo "dir-files=$(as_user ls -A "$dir" 2>/dev/null | wc -l)"
+    if as_user test -e "$dir/.catamaran-dir"; then echo dir-own=1; fi
     echo "nacos2-files=$(as_user ls -A "$nacos2" 2>/dev/null | wc -l)"
     if as_user test -e "$nacos2/data"; then echo nacos2-data=1; fi
     if as_user test -e "$nacos2/.catamaran-stamp.new"; then echo nacos2-unfinished=1; fi
@@ -190,6 +192,7 @@ schema_version() {
 # unpack FOLDER STAMP TAR-OPTION...: the stamp is written last, and marks a whole copy.
 unpack() {
     make_folder "$dir"
+    as_user touch "$dir/.catamaran-dir"
     as_user chmod 700 "$dir"
     make_folder "$1"
     as_user bash -euc 'cd "$0"; : >.catamaran-stamp.new

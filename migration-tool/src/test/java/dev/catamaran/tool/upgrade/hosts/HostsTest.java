@@ -138,6 +138,7 @@ class HostsTest {
         "container=1, container",
         "foreign-unit=nacos2, unit-exists",
         "nacos2-files=3, folder-exists",
+        "dir-files=3, folder-exists",
         "java=8, java",
         "free-mb=900, disk",
         "data-filesystem=tmpfs, data-volatile",
