@@ -262,6 +262,12 @@ up() {
         wait_for 600 "Nacos on host $n" \
             run curl --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
     done
+    # A new 1.4 cluster changes its raft, server by server, and a late one misses writes meanwhile.
+    for n in $HOSTS; do
+        [ ! -e "$dir/host$n/root/opt/nacos/conf/1.4.0-ipv6_support-update.sql" ] ||
+            wait_for 120 "Nacos on host $n to leave the old raft" \
+                grep -q 'close old raft' "$dir/host$n/root/opt/nacos/logs/naming-raft.log"
+    done
     echo "Nacos is up at $NET.11:8848, $NET.12:8848 and $NET.13:8848; ssh -F $dir/ssh_config"
 }
 

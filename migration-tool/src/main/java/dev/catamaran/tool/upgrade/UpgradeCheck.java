@@ -77,7 +77,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                                             ? "give the driver an admin's login"
                                                             : "compare the nodes with catamaran"
                                                                   + " verify, and register what is"
-                                                                  + " missing again")));
+                                                                  + " missing again; where a node"
+                                                                  + " lacks a whole service, save"
+                                                                  + " that service again")));
         }
         for (String obstacle : Planner.obstacles(cluster, observer.file())) {
             findings.add(

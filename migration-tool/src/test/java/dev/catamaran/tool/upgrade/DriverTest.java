@@ -8,7 +8,10 @@ import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.util.List;
 import java.util.Optional;
@@ -311,6 +314,17 @@ class DriverTest {
             assertThat(result.message()).contains(follower.address);
             assertThat(unfit.cluster.changes).isZero();
         }
+    }
+
+    @Test
+    void aNodeThatCannotBeReadIsNotTakenForAnOldVersion() {
+        ClusterState unread =
+                new ClusterState(
+                        List.of(
+                                NodeState.unread(
+                                        "a:8848", Software.NACOS_1, "the login was refused")));
+
+        assertThat(Planner.obstacles(unread, run.observer().file())).isEmpty();
     }
 
     @Test

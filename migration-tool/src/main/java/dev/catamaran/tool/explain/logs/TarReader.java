@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the regular files of a tar archive in turn; as a stream it is the current file. */
-final class TarReader extends InputStream {
+public final class TarReader extends InputStream {
 
     static final int BLOCK = 512;
 
@@ -22,7 +22,7 @@ final class TarReader extends InputStream {
     private long left;
     private long padding;
 
-    TarReader(InputStream in) {
+    public TarReader(InputStream in) {
         this.in = in;
     }
 
@@ -31,7 +31,7 @@ final class TarReader extends InputStream {
     }
 
     /** Moves to the next regular file and returns its path; empty at the end of the archive. */
-    Optional<String> next() throws IOException {
+    public Optional<String> next() throws IOException {
         String longName = "";
         while (true) {
             in.skipNBytes(left + padding);

@@ -166,7 +166,7 @@ public final class UpgradeFileReader {
                 Member.parse(text).filter(parsed -> !parsed.host().startsWith("-"));
         if (member.isEmpty()) {
             throw written.wrong(
-                    "'%s' is not an address. Write HOST:PORT as in cluster.conf."
+                    "'%s' is not an address. Write HOST:PORT as in cluster.conf, with a port above 1000."
                             .formatted(SavedText.visible(text)));
         }
         String address = member.get().toString();

@@ -6,9 +6,6 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.zip.GZIPInputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,7 +37,7 @@ record HostsCheck(
 
     CheckResult run(ClusterState cluster, int instances) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        Optional<Finding> badArchive = archiveFinding(archive);
+        Optional<Finding> badArchive = Nacos2Archive.finding(archive);
         badArchive.ifPresent(findings::add);
         Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
@@ -102,27 +98,8 @@ record HostsCheck(
                 "ssh %s fails: %s".formatted(destination, output.error()),
                 output.exitCode() != Ssh.NOT_CONNECTED
                         ? "the node needs Linux, bash and a login that may run them"
-                        : "make that login work without a question: a key or an agent, and a known"
-                                + " host key");
-    }
-
-    /** Reads the whole archive, which finds a download that was cut off. */
-    static Optional<Finding> archiveFinding(Path archive) {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(
-                    new Finding(
-                            "",
-                            "nacos2-archive",
-                            archive
-                                    + (Files.exists(archive)
-                                            ? " is no whole .tar.gz file: " + e.getMessage()
-                                            : " does not exist"),
-                            "name nacos-server-VERSION.tar.gz of Nacos 2.3 to 2.5, as it was"
-                                    + " downloaded"));
-        }
+                        : "make that login work without a question: a running sshd, a key or an"
+                                + " agent, and a known host key");
     }
 
     /** The JSON that a verb printed, after whatever the login's profile did. */

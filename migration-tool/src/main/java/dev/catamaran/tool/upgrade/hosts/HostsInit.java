@@ -38,7 +38,7 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
     public String text(List<Member> members, String contextPath)
             throws IOException, StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        HostsCheck.archiveFinding(nacos2Archive).ifPresent(findings::add);
+        Nacos2Archive.finding(nacos2Archive).ifPresent(findings::add);
         StringBuilder nodes = new StringBuilder();
         for (Member member : members) {
             String address = member.toString();

@@ -112,9 +112,14 @@ final class PortsCheck {
                     new Finding(
                             address,
                             "port-in-use",
-                            "another program listens on " + needed,
-                            "end it; for a port of the companion, give the companion another"
-                                    + " address"));
+                            "the member%s needs %s, where a program listens"
+                                    .formatted(
+                                            node.hasCompanion()
+                                                    ? " or the companion " + companion
+                                                    : "",
+                                            needed),
+                            "end that program; for a port of the companion, give the companion"
+                                    + " another address"));
         }
         List<String> blocked = new ArrayList<>(answer.unreachable());
         if (!companion.equals(address)) {

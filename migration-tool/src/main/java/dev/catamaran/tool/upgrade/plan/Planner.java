@@ -37,6 +37,9 @@ public final class Planner {
         cluster.hold().ifPresent(obstacles::add);
         for (String address : cluster.running(NACOS_1)) {
             NodeState node = cluster.node(address);
+            if (node.version().isEmpty() && !node.problems().isEmpty()) {
+                continue;
+            }
             versionObstacle(node.version(), file)
                     .ifPresent(
                             why ->

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -213,8 +215,36 @@ class HostsTest {
                         new byte[] {31, -117, 8, 0, 0, 0, 0, 0, 0, 3});
 
         for (Path archive : List.of(zip, cutOff, folder.resolve("none"))) {
-            assertThat(HostsCheck.archiveFinding(archive)).isPresent();
+            assertThat(Nacos2Archive.finding(archive)).isPresent();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.5.1, ''",
+        "2.3.0, ''",
+        "1.4.8, holds Nacos 1.4.8",
+        "3.0.0, holds Nacos 3.0.0",
+        "x, has no Nacos server"
+    })
+    void theArchiveMustHoldAVersionThatCanTakeOver(
+            String version, String fault, @TempDir Path folder) throws Exception {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Start-Class", "com.alibaba.nacos.Nacos");
+        manifest.getMainAttributes().putValue("Implementation-Version", version);
+        Path jar =
+                Files.createDirectories(folder.resolve("nacos/target")).resolve("nacos-server.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        new ProcessBuilder("tar", "-czf", "n.tar.gz", "nacos")
+                .directory(folder.toFile())
+                .start()
+                .waitFor();
+
+        String evidence =
+                Nacos2Archive.finding(folder.resolve("n.tar.gz")).map(Finding::evidence).orElse("");
+
+        assertThat(evidence).contains(fault).matches(text -> text.isEmpty() == fault.isEmpty());
     }
 
     /** Runs what ssh would hand to the login shell, on this machine. */

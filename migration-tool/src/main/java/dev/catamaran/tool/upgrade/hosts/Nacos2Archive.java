@@ -1,0 +1,67 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.explain.logs.TarReader;
+import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+
+/** Checks the distribution to upgrade to, before it is copied anywhere. */
+final class Nacos2Archive {
+
+    private Nacos2Archive() {}
+
+    static Optional<Finding> finding(Path archive) {
+        return fault(archive)
+                .map(
+                        fault ->
+                                new Finding(
+                                        "",
+                                        "nacos2-archive",
+                                        archive + " " + fault,
+                                        "name nacos-server-VERSION.tar.gz of Nacos 2.3 to 2.5, as"
+                                                + " it was downloaded"));
+    }
+
+    private static Optional<String> fault(Path archive) {
+        if (!Files.isRegularFile(archive)) {
+            return Optional.of("is not a file");
+        }
+        try {
+            Optional<MemberVersion> version = version(archive);
+            if (version.isEmpty()) {
+                return Optional.of("has no Nacos server as FOLDER/" + ServerJar.PATH);
+            }
+            return version.filter(one -> one.major() != 2 || one.minor() < 3)
+                    .map(one -> "holds Nacos " + one);
+        } catch (IOException e) {
+            return Optional.of("is no whole .tar.gz file");
+        }
+    }
+
+    /** Reads to the end, where the checksum shows a download that was cut off. */
+    private static Optional<MemberVersion> version(Path archive) throws IOException {
+        Optional<MemberVersion> version = Optional.empty();
+        Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
+            TarReader tar = new TarReader(in);
+            for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
+                if (name.get().replaceFirst("^[^/]+/", "").equals(ServerJar.PATH)) {
+                    Files.copy(tar, jar, StandardCopyOption.REPLACE_EXISTING);
+                    version = ServerJar.read(jar).map(ServerJar::version);
+                }
+            }
+            in.transferTo(OutputStream.nullOutputStream());
+        } finally {
+            Files.deleteIfExists(jar);
+        }
+        return version;
+    }
+}
