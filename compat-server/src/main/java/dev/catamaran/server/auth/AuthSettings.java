@@ -10,15 +10,27 @@ import java.util.Optional;
  * @param secrets the token secrets as the home has them, under the old and the new key
  * @param trustsServerAgent whether a member is known by its user agent, as up to Nacos 1.4.0
  * @param adminToken the content of {@code catamaran.admin.token-file}
+ * @param ignoresNameCase whether user names match in any case, as when Nacos has its cache off and
+ *     asks MySQL
  */
 public record AuthSettings(
         boolean enabled,
         List<String> secrets,
         boolean trustsServerAgent,
-        Optional<String> adminToken) {
+        Optional<String> adminToken,
+        boolean ignoresNameCase) {
 
     public AuthSettings {
         secrets = List.copyOf(secrets);
+    }
+
+    /** Settings under which user names match exactly. */
+    public AuthSettings(
+            boolean enabled,
+            List<String> secrets,
+            boolean trustsServerAgent,
+            Optional<String> adminToken) {
+        this(enabled, secrets, trustsServerAgent, adminToken, false);
     }
 
     @Override

@@ -22,12 +22,14 @@ public final class Authenticator {
     private final AuthSettings settings;
     private final UserDirectory users;
     private final TokenVerifier tokens;
+    private final PasswordCache passwords;
     private final Clock clock;
 
     public Authenticator(AuthSettings settings, UserDirectory users, Clock clock) {
         this.settings = settings;
         this.users = users;
         this.tokens = new TokenVerifier(settings.secrets());
+        this.passwords = new PasswordCache(clock);
         this.clock = clock;
     }
 
@@ -43,6 +45,17 @@ public final class Authenticator {
     }
 
     /**
+     * Checks only who calls, while logins are on.
+     *
+     * @throws AccessDenied if the caller has no valid login
+     */
+    public void requireLogin(Credentials credentials) {
+        if (!isAdminToken(credentials)) {
+            user(credentials);
+        }
+    }
+
+    /**
      * Checks a call about a service while logins are on.
      *
      * @return whether the caller may also write the service, worked out when asked
@@ -53,8 +66,8 @@ public final class Authenticator {
             return () -> true;
         }
         String user = user(credentials);
-        require(grants -> grants.allows(user, service, action));
-        return () -> grants().allows(user, service, Action.WRITE);
+        require(grants -> grants.allows(nameIn(grants, user), service, action));
+        return () -> grants().allows(nameIn(grants(), user), service, Action.WRITE);
     }
 
     /**
@@ -74,7 +87,7 @@ public final class Authenticator {
                             + " catamaran.admin.token-file");
         }
         String user = user(credentials);
-        require(grants -> grants.isAdmin(user));
+        require(grants -> grants.isAdmin(nameIn(grants, user)));
         return user;
     }
 
@@ -96,8 +109,16 @@ public final class Authenticator {
         if (credentials.username().isBlank() || credentials.password().isBlank()) {
             throw AccessDenied.because("user not found!");
         }
-        return tokens.user(
-                users.login(credentials.username(), credentials.password()), clock.instant());
+        return passwords.user(
+                credentials,
+                () ->
+                        tokens.user(
+                                users.login(credentials.username(), credentials.password()),
+                                clock.instant()));
+    }
+
+    private String nameIn(Grants grants, String user) {
+        return settings.ignoresNameCase() ? grants.storedName(user) : user;
     }
 
     private void require(Predicate<Grants> allowed) {

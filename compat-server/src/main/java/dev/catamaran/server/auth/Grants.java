@@ -56,6 +56,15 @@ public final class Grants {
         }
     }
 
+    /** The name in the table of roles: the given one, or else the only one that differs in case. */
+    String storedName(String user) {
+        if (rules.containsKey(user)) {
+            return user;
+        }
+        List<String> alike = rules.keySet().stream().filter(user::equalsIgnoreCase).toList();
+        return alike.size() == 1 ? alike.get(0) : user;
+    }
+
     public boolean isAdmin(String user) {
         return admins.contains(user);
     }

@@ -41,7 +41,7 @@ public final class UpstreamUsers implements UserDirectory {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /** As often as a Nacos server reads the tables. */
-    private static final Duration COPY_INTERVAL = Duration.ofSeconds(15);
+    static final Duration COPY_INTERVAL = Duration.ofSeconds(15);
 
     /** A denied call has the tables copied at once, as the grant may be new, but not more often. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
@@ -194,6 +194,13 @@ public final class UpstreamUsers implements UserDirectory {
                                             + "&password="
                                             + URLEncoder.encode(password, UTF_8))
                             .join();
+            // not 500, with which some versions of Nacos refuse an unknown user
+            if (response.getCode() > 500) {
+                throw AccessDenied.notNow(
+                        "the Nacos server answered the login with "
+                                + response.getCode()
+                                + "; try again");
+            }
             if (response.getCode() != 200) {
                 throw AccessDenied.because("unknown user!");
             }

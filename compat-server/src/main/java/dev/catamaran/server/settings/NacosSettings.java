@@ -273,7 +273,9 @@ final class NacosSettings {
                             + " roles; start one with 'catamaran companion' and set "
                             + SettingKey.CONFIG_UPSTREAM.key());
         }
-        return new AuthSettings(true, secrets, trustsAgent, adminToken);
+        boolean uncached =
+                get(AUTH + "caching.enabled").filter("false"::equalsIgnoreCase).isPresent();
+        return new AuthSettings(true, secrets, trustsAgent, adminToken, uncached);
     }
 
     /** Serving plain text where TLS was asked for would send passwords in the open. */

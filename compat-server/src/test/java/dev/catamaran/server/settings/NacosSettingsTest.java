@@ -114,6 +114,15 @@ class NacosSettingsTest {
         assertThat(settings.toString()).doesNotContain(Tokens.SECRET);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, false"})
+    void userNamesIgnoreCaseWhileNacosHasItsCacheOff(boolean cached, boolean ignoresCase)
+            throws IOException {
+        String lines = LOGIN + "nacos.core.auth.caching.enabled=" + cached;
+
+        assertThat(usable(lines, Map.of()).login().ignoresNameCase()).isEqualTo(ignoresCase);
+    }
+
     @Test
     void aSavedReadingReplacesTheHomesSettingsButNotCatamaransOwn() throws IOException {
         List<String> command =
