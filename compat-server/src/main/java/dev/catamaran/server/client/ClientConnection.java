@@ -34,6 +34,7 @@ public final class ClientConnection {
     private final Map<String, Subscription> awaited = new ConcurrentHashMap<>();
     private final AtomicLong requests = new AtomicLong();
     private final AtomicInteger idleSeconds = new AtomicInteger();
+    private final AtomicInteger resetSeconds = new AtomicInteger();
     private final Subscription.Channel channel = new StreamChannel();
     private volatile boolean closed;
     private volatile boolean reset;
@@ -148,6 +149,11 @@ public final class ClientConnection {
         return idleSeconds.incrementAndGet();
     }
 
+    /** Counts the seconds since a reset in the same way; 0 without one. */
+    int resetOneMoreSecond() {
+        return reset ? resetSeconds.incrementAndGet() : 0;
+    }
+
     void close() {
         synchronized (this) {
             closed = true;
@@ -157,11 +163,7 @@ public final class ClientConnection {
 
     /** Ends the stream from this side. */
     synchronized void hangUp() {
-        try {
-            out.onCompleted();
-        } catch (RuntimeException gone) {
-            LOG.debug("client-gone connection={}", id, gone);
-        }
+        Replies.breakStream(out, "connect again");
     }
 
     private final class StreamChannel implements Subscription.Channel {

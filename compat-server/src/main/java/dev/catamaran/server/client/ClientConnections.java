@@ -27,6 +27,9 @@ public final class ClientConnections {
 
     private static final int CLOSE_AFTER_SECONDS = 24;
 
+    /** The Go, Python and Rust SDKs ignore a reset, and move only when their stream breaks. */
+    private static final int OBEY_RESET_SECONDS = 5;
+
     private final LeaseService leases;
     private final PushService push;
     private final Map<String, ClientConnection> connections = new ConcurrentHashMap<>();
@@ -86,7 +89,10 @@ public final class ClientConnections {
     void everySecond() {
         for (ClientConnection connection : connections.values()) {
             int idle = connection.idleOneMoreSecond();
-            if (idle == DETECT_AFTER_SECONDS) {
+            if (connection.resetOneMoreSecond() >= OBEY_RESET_SECONDS) {
+                closed(connection.id());
+                connection.hangUp();
+            } else if (idle == DETECT_AFTER_SECONDS) {
                 connection.send(
                         "ClientDetectionRequest",
                         Forms.JSON.createObjectNode().put("module", "internal"));

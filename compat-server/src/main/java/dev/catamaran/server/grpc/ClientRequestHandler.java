@@ -23,13 +23,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The gRPC port of clients: sets up their connections, and routes their requests by type. */
 public final class ClientRequestHandler implements Desk {
     private static final int MAX_KEPT_SETUP_BYTES = 4_096;
+
+    /** A longer request is parsed only after its login is checked, and one at a time. */
+    private static final int LARGE_BYTES = 64 << 10;
 
     private final NamingService naming;
     private final ClientConnections connections;
@@ -37,6 +40,7 @@ public final class ClientRequestHandler implements Desk {
     private final Map<String, Handler> handlers;
     private final RequestGuard guard;
     private final GrpcRelay relay;
+    private final Object largeRequests = new Object();
 
     /**
      * The set-ups that name no module. The first configuration request has such a connection
@@ -113,9 +117,9 @@ public final class ClientRequestHandler implements Desk {
             if (because.isPresent()) {
                 throw BadRequest.notNow(because.get());
             }
-            JsonNode request = Replies.read(asked.json());
+            boolean large = asked.json().length > LARGE_BYTES;
             if (asked.type().equals("ServerCheckRequest")) {
-                return done(serverCheck(request, from));
+                return done(serverCheck(Replies.read(large ? new byte[0] : asked.json()), from));
             }
             if (connection.isEmpty()) {
                 return done(error(Replies.UNKNOWN_CONNECTION, "the connection is not set up"));
@@ -124,10 +128,16 @@ public final class ClientRequestHandler implements Desk {
             if (handler == null) {
                 return done(Replies.noHandler(asked.type()));
             }
-            Optional<Payload> refusal = guard.refusal(asked, request);
-            return refusal.isPresent()
-                    ? done(refusal.get())
-                    : handler.handle(request, connection.get());
+            if (!large) {
+                return handle(asked, handler, connection.get());
+            }
+            Optional<Payload> refusal = guard.loginRefusal(asked);
+            if (refusal.isPresent()) {
+                return done(refusal.get());
+            }
+            synchronized (largeRequests) {
+                return handle(asked, handler, connection.get());
+            }
         } catch (ReadView.NotLoaded early) {
             return done(error(Replies.NOT_SERVING, "not now: " + early.getMessage()));
         } catch (BadRequest refusal) {
@@ -136,6 +146,21 @@ public final class ClientRequestHandler implements Desk {
                             refusal.status() == 503 ? Replies.NOT_SERVING : refusal.status(),
                             refusal.text()));
         }
+    }
+
+    private CompletableFuture<Payload> handle(
+            Payload asked, Handler handler, ClientConnection from) {
+        Optional<JsonNode> request =
+                asked.type().equals("BatchInstanceRequest")
+                        ? Replies.readBatch(asked.json())
+                        : Replies.readRequest(asked.json());
+        if (request.isEmpty()) {
+            throw BadRequest.illegal(
+                    "the request has too many values or is nested too deeply; send fewer instances"
+                            + " or less metadata");
+        }
+        Optional<Payload> refusal = guard.refusal(asked, request.get());
+        return refusal.isPresent() ? done(refusal.get()) : handler.handle(request.get(), from);
     }
 
     private Payload serverCheck(JsonNode request, Caller from) {
@@ -153,11 +178,11 @@ public final class ClientRequestHandler implements Desk {
 
     @Override
     public void heard(Payload message, Caller from, StreamObserver<Payload> out) {
-        JsonNode said = Replies.read(message.json());
         Optional<RelayedConnection> relayed = relay.find(from.connection());
         if (relayed.isPresent()) {
             relayed.get().respond(message);
         } else if (message.type().equals("ConnectionSetupRequest")) {
+            JsonNode said = Replies.read(message.json());
             String module =
                     said.at("/labels/module").isString()
                             ? said.at("/labels/module").asString()
@@ -176,7 +201,10 @@ public final class ClientRequestHandler implements Desk {
                     .heardFrom(from.connection())
                     .ifPresent(
                             connection ->
-                                    connection.acknowledged(said.path("requestId").asString("")));
+                                    connection.acknowledged(
+                                            Replies.read(message.json())
+                                                    .path("requestId")
+                                                    .asString("")));
         }
     }
 
@@ -190,13 +218,21 @@ public final class ClientRequestHandler implements Desk {
                 .ifPresent(
                         refusal -> {
                             out.onNext(error(Replies.UNKNOWN_CONNECTION, "not now: " + refusal));
-                            out.onNext(
-                                    say(
-                                            "ConnectResetRequest",
-                                            Forms.JSON
-                                                    .createObjectNode()
-                                                    .put("module", "internal")));
+                            sendAway(out);
                         });
+    }
+
+    /**
+     * Refuses a set-up. Not every SDK obeys a reset, so the stream is broken too, but a little
+     * later: a client that is still connecting would ignore that.
+     */
+    private static void sendAway(StreamObserver<Payload> out) {
+        out.onNext(
+                say(
+                        "ConnectResetRequest",
+                        Forms.JSON.createObjectNode().put("module", "internal")));
+        CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS)
+                .execute(() -> Replies.breakStream(out, "connect to another server"));
     }
 
     /** Clients from 2.3 on wait for the server's abilities, and connect again if none come. */
@@ -209,11 +245,9 @@ public final class ClientRequestHandler implements Desk {
                         setup.path("labels").path("AppName").asString("unknown"));
         Optional<ClientConnection> connection = connections.open(from.connection(), client, out);
         if (connection.isEmpty()) {
-            out.onNext(say("ConnectResetRequest", Forms.JSON.createObjectNode()));
+            sendAway(out);
         } else if (setup.path("abilityTable").isObject()) {
-            ObjectNode abilities = Forms.JSON.createObjectNode().put("module", "internal");
-            abilities.putObject("abilityTable").put("supportPersistentInstanceByGrpc", true);
-            connection.get().send("SetupAckRequest", abilities);
+            connection.get().send("SetupAckRequest", Replies.abilities());
         }
     }
 

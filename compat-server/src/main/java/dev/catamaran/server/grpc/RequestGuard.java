@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Checks the login of clients' gRPC requests. */
 final class RequestGuard {
@@ -47,24 +49,41 @@ final class RequestGuard {
         }
     }
 
+    /** The refusal of a request whose caller has no valid login. It needs no parsing. */
+    Optional<Payload> loginRefusal(Payload payload) {
+        return refusal(
+                payload,
+                MissingNode.getInstance(),
+                (credentials, action) -> authenticator.requireLogin(credentials));
+    }
+
     /** The refusal of a request; empty if its caller may make it. */
     Optional<Payload> refusal(Payload payload, JsonNode request) {
+        return refusal(
+                payload,
+                request,
+                (credentials, action) ->
+                        authenticator.require(credentials, service(payload, request), action));
+    }
+
+    private static ServiceKey service(Payload payload, JsonNode request) {
+        JsonFields fields = new JsonFields(request, "");
+        return payload.type().equals("ServiceListRequest")
+                ? ServiceKey.of(fields.text("namespace"), fields.text("groupName"), "*")
+                : ServiceRequests.service(fields);
+    }
+
+    private Optional<Payload> refusal(
+            Payload payload, JsonNode request, BiConsumer<Credentials, Action> check) {
         Rule rule = RULES.get(payload.type());
         if (rule == null || !authenticator.settings().enabled()) {
             return Optional.empty();
         }
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(payload.headers());
-        JsonFields fields = new JsonFields(request, "");
-        ServiceKey service =
-                payload.type().equals("ServiceListRequest")
-                        ? ServiceKey.of(fields.text("namespace"), fields.text("groupName"), "*")
-                        : ServiceRequests.service(fields);
         try {
-            authenticator.require(
-                    Credentials.of(name -> Optional.ofNullable(headers.get(name))),
-                    service,
-                    rule.action());
+            check.accept(
+                    Credentials.of(name -> Optional.ofNullable(headers.get(name))), rule.action());
             return Optional.empty();
         } catch (AccessDenied denied) {
             return Optional.of(

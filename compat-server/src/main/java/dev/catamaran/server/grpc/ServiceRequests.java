@@ -38,7 +38,7 @@ final class ServiceRequests {
                         true);
         return response(
                 "QueryServiceResponse",
-                request,
+                Replies.ok(request),
                 view.snapshot(service(fields)),
                 selection,
                 System.currentTimeMillis());
@@ -56,16 +56,20 @@ final class ServiceRequests {
         ServiceSnapshot snapshot = view.snapshot(service);
         long lastRefTime =
                 subscribe ? from.subscribe(snapshot, selection) : System.currentTimeMillis();
-        return response("SubscribeServiceResponse", request, snapshot, selection, lastRefTime);
+        return response(
+                "SubscribeServiceResponse",
+                Replies.ok(request).put("message", "success"),
+                snapshot,
+                selection,
+                lastRefTime);
     }
 
     private static Payload response(
             String type,
-            JsonNode request,
+            ObjectNode response,
             ServiceSnapshot snapshot,
             Selection selection,
             long lastRefTime) {
-        ObjectNode response = Replies.ok(request);
         response.set("serviceInfo", InstanceListJson.serviceInfo(snapshot, selection, lastRefTime));
         return Replies.say(type, response);
     }

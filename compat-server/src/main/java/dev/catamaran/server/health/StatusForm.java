@@ -27,6 +27,7 @@ final class StatusForm {
                                             StreamReadConstraints.builder()
                                                     .maxNestingDepth(16)
                                                     .maxDocumentLength(10_000_000)
+                                                    .maxTokenCount(1_000_000)
                                                     .build())
                                     .build())
                     .build();

@@ -36,6 +36,7 @@ final class ReportJson {
                                                     .maxNestingDepth(32)
                                                     .maxStringLength(100_000)
                                                     .maxDocumentLength(1_000_000)
+                                                    .maxTokenCount(100_000)
                                                     .build())
                                     .build())
                     .build();

@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,6 +37,7 @@ public final class Forms {
                                             StreamReadConstraints.builder()
                                                     .maxNestingDepth(16)
                                                     .maxDocumentLength(4_000_000)
+                                                    .maxTokenCount(250_000)
                                                     .build())
                                     .build())
                     .build();
@@ -137,6 +139,8 @@ public final class Forms {
             if (node.isObject()) {
                 return node;
             }
+        } catch (StreamConstraintsException e) {
+            throw tooLarge(name);
         } catch (JacksonException e) {
             // told below
         }
@@ -148,9 +152,16 @@ public final class Forms {
         try {
             return new JsonFields(JSON.createObjectNode().set(name, JSON.readTree(text)), "")
                     .objects(name);
+        } catch (StreamConstraintsException e) {
+            throw tooLarge(name);
         } catch (JacksonException e) {
             throw BadRequest.illegal("Param '" + name + "' is not a JSON array: " + text);
         }
+    }
+
+    static BadRequest tooLarge(String name) {
+        return BadRequest.illegal(
+                "Param '" + name + "' has too many values or is nested too deeply; send less");
     }
 
     /** A host of {@code GET /instance/list}. */

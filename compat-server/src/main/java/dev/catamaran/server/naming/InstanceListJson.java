@@ -61,6 +61,7 @@ public final class InstanceListJson {
         node.put("checksum", "");
         node.put("allIPs", false);
         node.put("reachProtectionThreshold", hosts.protecting());
+        node.put("valid", true);
         return node;
     }
 }

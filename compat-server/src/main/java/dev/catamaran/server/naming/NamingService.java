@@ -11,6 +11,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.records.SwitchField;
 import dev.catamaran.registry.records.SwitchRecord;
+import dev.catamaran.server.lease.ClientIds;
 import dev.catamaran.server.lease.LeaseLimits;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.LeaseTimeouts;
@@ -137,6 +138,36 @@ public final class NamingService {
         return ephemeral
                 ? unlessStale(() -> forwarder.deregister(key).thenApply(done -> DONE))
                 : write(new RegistryCommand.RemoveInstance(key));
+    }
+
+    /**
+     * The ephemeral instance that an HTTP call without a cluster means. Nacos 2.x knows an instance
+     * by its address alone, and the Python SDK names a cluster only when it registers.
+     */
+    public InstanceKey inAnyCluster(InstanceKey key) {
+        if (generation() == Generation.V1) {
+            return key;
+        }
+        return leases.call(
+                table ->
+                        table.instance(key).isPresent()
+                                ? key
+                                : table.instances(key.service()).stream()
+                                        .map(InstanceRecord::key)
+                                        .filter(
+                                                other ->
+                                                        other.port() == key.port()
+                                                                && other.ip().equals(key.ip()))
+                                        .filter(
+                                                other ->
+                                                        table.holders(other).stream()
+                                                                .anyMatch(
+                                                                        held ->
+                                                                                ClientIds.isBeating(
+                                                                                        held
+                                                                                                .client())))
+                                        .findFirst()
+                                        .orElse(key));
     }
 
     /**

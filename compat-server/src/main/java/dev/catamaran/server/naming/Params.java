@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /**
  * Parameters of a call by their names in 1.x, from query, form or message alike (spec: legacy-raft
@@ -191,7 +192,8 @@ public final class Params {
 
     /** Labels, as a JSON object or as {@code k=v,k=v}. */
     public SortedMap<String, String> metadata() {
-        Optional<String> text = find("metadata");
+        // the Go SDK 1.x sends "null" for none
+        Optional<String> text = find("metadata").filter(value -> !value.equals("null"));
         return text.isEmpty() ? new TreeMap<>() : labels(text.get());
     }
 
@@ -200,6 +202,8 @@ public final class Params {
         if (text.startsWith("{")) {
             try {
                 return Forms.readLabels(Forms.JSON.readTree(text));
+            } catch (StreamConstraintsException e) {
+                throw Forms.tooLarge("metadata");
             } catch (JacksonException e) {
                 throw BadRequest.illegal(
                         ErrorCode.INSTANCE_METADATA_ERROR, "metadata format incorrect: " + text);

@@ -75,7 +75,7 @@ public final class RelayedConnection {
         toServer.onNext(setup);
         // This member announced the negotiation, and servers before 2.3 would not answer it.
         if (Replies.read(setup.json()).path("abilityTable").isObject()) {
-            send(Payload.of("SetupAckRequest", "{\"module\":\"internal\",\"abilityTable\":{}}"));
+            send(Replies.say("SetupAckRequest", Replies.abilities()));
         }
         awaitSetup(SETUP_TRIES);
     }
@@ -165,11 +165,7 @@ public final class RelayedConnection {
         ready.complete(false);
         channel.shutdown();
         CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS).execute(channel::shutdownNow);
-        try {
-            toClient.onCompleted();
-        } catch (RuntimeException clientGone) {
-            LOG.debug("relay-client-gone", clientGone);
-        }
+        Replies.breakStream(toClient, "the connection to the Nacos server has ended");
     }
 
     private final class FromServer implements StreamObserver<Payload> {

@@ -32,6 +32,9 @@ public record Payload(String type, Map<String, String> headers, byte[] json, Str
     private static final int CLIENT_IP = 8;
     private static final int VALUE = 2;
 
+    /** Clients send about ten. */
+    private static final int MAX_HEADERS = 1_000;
+
     /** How it travels. */
     public static final Marshaller<Payload> FORM = new Form();
 
@@ -157,6 +160,9 @@ public record Payload(String type, Map<String, String> headers, byte[] json, Str
                         }
                     });
             headers.put(pair[0], pair[1]);
+            if (headers.size() > MAX_HEADERS) {
+                throw new IOException("more than " + MAX_HEADERS + " headers");
+            }
         }
     }
 

@@ -1,7 +1,13 @@
 package dev.catamaran.server.rpc;
 
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,25 +30,51 @@ public final class Replies {
 
     private static final int OK = 200;
 
-    /** Messages of 2.x are flat; the transport has bounded their length. */
-    private static final JsonMapper JSON =
-            JsonMapper.builder(
-                            JsonFactory.builder()
-                                    .streamReadConstraints(
-                                            StreamReadConstraints.builder()
-                                                    .maxNestingDepth(32)
-                                                    .build())
-                                    .build())
-                    .build();
+    private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
+
+    /** A token of two bytes can take sixty in a tree, so the length alone is no bound. */
+    private static final JsonMapper JSON = mapper(50_000);
+
+    /** A full batch of 20,000 instances with 20 labels each has fewer tokens. */
+    public static final int MAX_BATCH_TOKENS = 1_500_000;
+
+    private static final JsonMapper BATCH_JSON = mapper(MAX_BATCH_TOKENS);
 
     private Replies() {}
 
-    /** A message as JSON; an empty object if it is none. */
+    /** Messages of 2.x are flat; the transport has bounded their length. */
+    private static JsonMapper mapper(int maxTokens) {
+        StreamReadConstraints limits =
+                StreamReadConstraints.builder()
+                        .maxNestingDepth(32)
+                        .maxTokenCount(maxTokens)
+                        .build();
+        return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
+                .build();
+    }
+
+    /** A message as JSON; an empty object if it is none, or is past the parser's limits. */
     public static JsonNode read(byte[] json) {
+        return readRequest(json).orElseGet(JSON::createObjectNode);
+    }
+
+    /** Like {@link #read}, but empty if the message is past the parser's limits. */
+    public static Optional<JsonNode> readRequest(byte[] json) {
+        return parse(JSON, json);
+    }
+
+    /** Like {@link #readRequest}, with the limits of a batch of instances. */
+    public static Optional<JsonNode> readBatch(byte[] json) {
+        return parse(BATCH_JSON, json);
+    }
+
+    private static Optional<JsonNode> parse(JsonMapper mapper, byte[] json) {
         try {
-            return JSON.readTree(json);
+            return Optional.of(mapper.readTree(json));
+        } catch (StreamConstraintsException tooLarge) {
+            return Optional.empty();
         } catch (JacksonException noJson) {
-            return JSON.createObjectNode();
+            return Optional.of(mapper.createObjectNode());
         }
     }
 
@@ -61,7 +93,17 @@ public final class Replies {
         return read(answer.json()).path("resultCode").asInt(0) == OK;
     }
 
-    public static Payload say(String type, JsonNode node) {
+    /**
+     * A request or a reply, completed with the fields that Nacos always sends: the Rust SDK drops a
+     * request without {@code headers}, and the Go SDK up to 2.2.4 reads only {@code success}.
+     */
+    public static Payload say(String type, JsonNode message) {
+        ObjectNode node = message.asObject();
+        if (type.endsWith("Request")) {
+            node.putObject("headers");
+        } else {
+            node.put("success", node.path("resultCode").asInt(0) == OK);
+        }
         return Payload.of(type, node.toString());
     }
 
@@ -78,7 +120,27 @@ public final class Replies {
      */
     public static Payload error(int code, String message) {
         ObjectNode node = JSON.createObjectNode();
-        node.put("resultCode", FAILED).put("errorCode", code).put("message", message);
+        // Nacos repeats the code of a bad parameter as the result
+        node.put("resultCode", code == ILLEGAL ? ILLEGAL : FAILED);
+        node.put("errorCode", code).put("message", message);
         return say("ErrorResponse", node);
+    }
+
+    /** The request that tells a client from 2.3 on what this server can do. */
+    public static ObjectNode abilities() {
+        ObjectNode request = JSON.createObjectNode().put("module", "internal");
+        request.putObject("abilityTable").put("supportPersistentInstanceByGrpc", true);
+        return request;
+    }
+
+    /**
+     * Ends a client's stream so that it connects again. The Python SDK does so only after an error.
+     */
+    public static void breakStream(StreamObserver<Payload> out, String reason) {
+        try {
+            out.onError(Status.UNAVAILABLE.withDescription(reason).asRuntimeException());
+        } catch (RuntimeException endedAlready) {
+            LOG.debug("client-gone", endedAlready);
+        }
     }
 }

@@ -388,6 +388,21 @@ class NamingApiTest {
     }
 
     @Test
+    @Order(5)
+    void listsAnInstanceOfThePythonSdkOnce() throws Exception {
+        String instance = "instance?serviceName=python&ip=127.0.0.9&port=1";
+        String beat = "{\"ip\":\"127.0.0.9\",\"port\":1,\"cluster\":null}";
+        ok("POST", instance, "clusterName", "None");
+
+        assertThat(call("PUT", V1 + "instance/beat?serviceName=python", "beat", beat))
+                .contains("10200");
+        assertThat(addresses("python")).hasSize(1);
+
+        ok("DELETE", instance);
+        assertThat(addresses("python")).isEmpty();
+    }
+
+    @Test
     @Order(6)
     void servesV2() throws Exception {
         String service = V2 + "service?serviceName=s&groupName=G";

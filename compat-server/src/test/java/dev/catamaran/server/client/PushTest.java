@@ -190,9 +190,8 @@ class PushTest {
         assertThat(counts.failed()).isEqualTo(1);
     }
 
-    @Test
-    void asksAnIdleClientAndClosesItIfItStaysSilent() {
-        ClientConnections connections = new ClientConnections(leases, push);
+    /** Opens the connection "c", and returns what it is told from now on. */
+    private static List<String> open(ClientConnections connections) {
         List<String> told = new ArrayList<>();
         connections.open(
                 "c",
@@ -213,6 +212,28 @@ class PushTest {
                         told.add("end");
                     }
                 });
+        return told;
+    }
+
+    @Test
+    void breaksTheStreamOfAClientThatIgnoresAReset() {
+        ClientConnections connections = new ClientConnections(leases, push);
+        List<String> told = open(connections);
+
+        connections.all().get(0).reset();
+        for (int second = 0; second < 5; second++) {
+            assertThat(connections.heardFrom("c")).isPresent();
+            connections.everySecond();
+        }
+
+        assertThat(told).containsExactly("ConnectResetRequest", "error");
+        assertThat(connections.size()).isZero();
+    }
+
+    @Test
+    void asksAnIdleClientAndClosesItIfItStaysSilent() {
+        ClientConnections connections = new ClientConnections(leases, push);
+        List<String> told = open(connections);
 
         IntStream.range(0, 23).forEach(second -> connections.everySecond());
         connections.heardFrom("c");
@@ -220,7 +241,8 @@ class PushTest {
         assertThat(connections.size()).isEqualTo(1);
 
         connections.everySecond();
-        assertThat(told).containsExactly("ClientDetectionRequest", "ClientDetectionRequest", "end");
+        assertThat(told)
+                .containsExactly("ClientDetectionRequest", "ClientDetectionRequest", "error");
         assertThat(naming.publish("c", ORDERS, List.of(instance(1))))
                 .isInstanceOf(WriteResult.NotNow.class);
     }

@@ -1,7 +1,11 @@
 package dev.catamaran.server.grpc;
 
 import static dev.catamaran.server.rpc.RpcCaller.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.Stack;
@@ -20,6 +24,7 @@ import dev.catamaran.server.naming.NamingService;
 import dev.catamaran.server.relay.GrpcRelay;
 import dev.catamaran.server.relay.Routing;
 import dev.catamaran.server.rpc.Payload;
+import dev.catamaran.server.rpc.Replies;
 import dev.catamaran.server.rpc.RpcCaller;
 import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.stack.MemoryStack;
@@ -31,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -254,8 +260,8 @@ class ClientPortTest {
                         NAMED + ",\"clusters\":\"" + "c".repeat(2_000) + "\"");
         assertThat(tooLong.path("message").asString("")).contains("'clusters'", "1024");
 
-        String message = "";
-        for (int i = 0; i < 1_000 && message.isEmpty(); i++) {
+        String message = "success";
+        for (int i = 0; i < 1_000 && message.equals("success"); i++) {
             message =
                     ask(
                                     "SubscribeServiceRequest",
@@ -295,5 +301,65 @@ class ClientPortTest {
         JsonNode refused = ask("ServerCheckRequest", "");
         assertThat(refused.path("errorCode").asInt(0)).isEqualTo(300);
         assertThat(refused.path("message").asString("")).isEqualTo("not now: it has left");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BatchInstanceRequest, 800000", "InstanceRequest, 30000"})
+    void refusesAMessageWithTooManyValues(String type, int objects) {
+        String json = NAMED + ",\"instances\":[" + "{},".repeat(objects) + "{}]";
+        assertThat(ask(type, json).path("errorCode").asInt(0)).isEqualTo(301);
+        connect("");
+
+        JsonNode refused = ask(type, json);
+
+        assertThat(refused.path("errorCode").asInt(0)).isEqualTo(400);
+        assertThat(refused.path("message").asString("")).contains("too many values");
+    }
+
+    @Test
+    void readsTheLargestBatchThatAConnectionMayHold() {
+        String labels =
+                IntStream.range(0, 15).mapToObj(i -> "\"k" + i + "\":\"v\"").collect(joining(","));
+        String fields =
+                IntStream.range(0, 13).mapToObj(i -> "\"f" + i + "\":1,").collect(joining());
+        String instance = "{" + fields + "\"metadata\":{" + labels + "}}";
+        String batch = "{\"instances\":[" + (instance + ",").repeat(19_999) + instance + "]}";
+
+        assertThat(Replies.readBatch(batch.getBytes(UTF_8)).orElseThrow().path("instances").size())
+                .isEqualTo(20_000);
+    }
+
+    @Test
+    void refusesAnEnvelopeWithTooManyHeaders() {
+        Map<String, String> headers =
+                IntStream.range(0, 2_000).boxed().collect(toMap(i -> "h" + i, i -> ""));
+
+        assertThatThrownBy(
+                        () ->
+                                Payload.FORM.parse(
+                                        Payload.FORM.stream(
+                                                new Payload("x", headers, new byte[0]))))
+                .hasMessageContaining("headers");
+    }
+
+    /** The Go SDK up to 2.2.4 reads only success; the Rust SDK drops a request without headers. */
+    @Test
+    void repliesAndRequestsHaveTheFieldsThatOtherSdksNeed() {
+        connect("\"abilityTable\":{}");
+
+        JsonNode subscribed = ask("SubscribeServiceRequest", NAMED);
+        JsonNode refused = ask("InstanceRequest", NAMED + ",\"type\":\"other\"," + INSTANCE);
+        put("127.0.0.9");
+        await().until(() -> client.told().size() == 2);
+        streams.all().get(0).reset();
+        await().until(() -> client.told().size() == 3);
+
+        assertThat(subscribed.path("success")).hasToString("true");
+        assertThat(subscribed.path("message").asString("")).isEqualTo("success");
+        assertThat(subscribed.at("/serviceInfo/valid")).hasToString("true");
+        assertThat(refused.path("success")).hasToString("false");
+        assertThat(refused.path("resultCode").asInt(0)).isEqualTo(400);
+        assertThat(client.told())
+                .allSatisfy(request -> assertThat(json(request).path("headers")).hasToString("{}"));
     }
 }

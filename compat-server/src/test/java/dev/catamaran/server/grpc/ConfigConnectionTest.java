@@ -25,6 +25,7 @@ import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.stack.MemoryStack;
 import dev.catamaran.server.time.Clockwork;
 import dev.catamaran.server.transition.Caller;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.URI;
@@ -164,6 +165,7 @@ class ConfigConnectionTest {
                 .contains("catamaran.config.upstream");
         assertThat(RpcCaller.json(client.ask("ConfigQueryRequest", "{}")).path("errorCode").asInt())
                 .isEqualTo(301);
+        await().until(() -> client.failure() == Status.Code.UNAVAILABLE);
     }
 
     @ParameterizedTest
@@ -237,5 +239,8 @@ class ConfigConnectionTest {
         }
 
         await().until(() -> serverSawEnd && client.ended() && relay.size() == 0);
+        // the Python SDK connects again only if the stream breaks
+        assertThat(client.failure()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(RpcCaller.json(client.told().element()).path("headers")).hasToString("{}");
     }
 }

@@ -270,6 +270,13 @@ class PeerPortTest {
         assertThat(leases.call(LeaseTable::services)).isEmpty();
     }
 
+    @Test
+    void refusesAClientWithMoreValuesThanAnyBatch() {
+        String client = "{\"clientId\":\"c\",\"other\":[" + "1,".repeat(1_500_000) + "1]}";
+
+        assertThat(distro("CHANGE", client).path("message").asString("")).contains("malformed");
+    }
+
     private JsonNode distro(String operation, String content) {
         String request =
                 "{\"dataOperation\":\"%s\",\"distroData\":{\"content\":\"%s\"}}"

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.registry.records.Selector;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FormsTest {
@@ -16,6 +18,23 @@ class FormsTest {
                         label -> assertThat(label.labels()).containsExactly("a", "b"));
         assertThatThrownBy(() -> read("CONSUMER.label.a = PROVIDER.label.b"))
                 .hasMessageContaining("invalid expression");
+    }
+
+    @Test
+    void takesTheInstancesOfALargeServiceButNoFloodOfValues() {
+        String instance = "{\"ip\":\"a\",\"port\":1,\"clusterName\":\"c\",\"ephemeral\":true}";
+
+        assertThat(Forms.objects("[" + (instance + ",").repeat(20_000) + "{}]", "instances"))
+                .hasSize(20_001);
+        assertThatThrownBy(() -> Forms.objects("[" + "{},".repeat(130_000) + "{}]", "instances"))
+                .hasMessageContainingAll("'instances'", "too many values");
+    }
+
+    /** The Go SDK 1.x sends this for an instance without metadata. */
+    @Test
+    void theMetadataNullIsEmpty() {
+        assertThat(new Params(Map.of("metadata", "null")::get, Optional.empty()).metadata())
+                .isEmpty();
     }
 
     private static Selector read(String expression) {

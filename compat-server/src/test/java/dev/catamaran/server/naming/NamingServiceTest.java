@@ -81,4 +81,28 @@ class NamingServiceTest {
         registry.generation = Generation.V2;
         assertThat(check.get().wrongKind()).containsExactly(ORDERS.text());
     }
+
+    /** The Python SDK registers in the cluster "None", and then names no cluster. */
+    @Test
+    void afterTheSwitchACallWithoutAClusterMeansTheInstanceAtItsAddress() {
+        InstanceKey registered = new InstanceKey(ORDERS, "127.0.0.9", 80, "None");
+        InstanceKey unnamed = new InstanceKey(ORDERS, "127.0.0.9", 80, "");
+        InstanceKey otherPort = new InstanceKey(ORDERS, "127.0.0.9", 81, "");
+        naming.register(
+                        new InstanceRecord(
+                                registered,
+                                1,
+                                true,
+                                true,
+                                true,
+                                new TreeMap<>(),
+                                "",
+                                LegacyExtras.NONE))
+                .join();
+
+        assertThat(naming.inAnyCluster(unnamed)).isEqualTo(unnamed);
+        registry.generation = Generation.V2;
+        assertThat(naming.inAnyCluster(unnamed)).isEqualTo(registered);
+        assertThat(naming.inAnyCluster(otherPort)).isEqualTo(otherPort);
+    }
 }

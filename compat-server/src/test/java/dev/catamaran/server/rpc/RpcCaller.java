@@ -4,6 +4,7 @@ import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -23,6 +24,7 @@ public final class RpcCaller implements AutoCloseable {
     private final ManagedChannel channel;
     private final Queue<Payload> told = new ConcurrentLinkedQueue<>();
     private volatile boolean ended;
+    private volatile Status.Code failure = Status.Code.OK;
 
     public RpcCaller(int port) {
         channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
@@ -61,6 +63,7 @@ public final class RpcCaller implements AutoCloseable {
 
                     @Override
                     public void onError(Throwable broken) {
+                        failure = Status.fromThrowable(broken).getCode();
                         ended = true;
                     }
 
@@ -79,6 +82,11 @@ public final class RpcCaller implements AutoCloseable {
     /** Whether the stream has ended. */
     public boolean ended() {
         return ended;
+    }
+
+    /** The status with which the stream broke; OK if it did not. */
+    public Status.Code failure() {
+        return failure;
     }
 
     private static MethodDescriptor<Payload, Payload> method(String name, MethodType type) {

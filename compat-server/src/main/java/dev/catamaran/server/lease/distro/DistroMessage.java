@@ -5,12 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.decode.DecodeException;
 import dev.catamaran.server.member.ServerRpc;
 import dev.catamaran.server.rpc.Payload;
+import dev.catamaran.server.rpc.Replies;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The body of a {@code DistroDataRequest} or of its response, as Nacos 2.x names the fields. */
@@ -18,7 +21,19 @@ record DistroMessage(@Nullable Operation dataOperation, @Nullable Data distroDat
     static final String REQUEST = "DistroDataRequest";
     private static final String RESOURCE_TYPE = "Nacos:Naming:v2:ClientData";
 
-    static final JsonMapper JSON = JsonMapper.builder().build();
+    /** A request carries one client, which is no larger than a batch. */
+    static final JsonMapper JSON =
+            JsonMapper.builder(
+                            JsonFactory.builder()
+                                    .streamReadConstraints(
+                                            StreamReadConstraints.builder()
+                                                    .maxTokenCount(Replies.MAX_BATCH_TOKENS)
+                                                    .build())
+                                    .build())
+                    .build();
+
+    /** A snapshot has all clients, and is read only when this member has asked for it. */
+    private static final JsonMapper SNAPSHOT_JSON = JsonMapper.builder().build();
 
     enum Operation {
         ADD,
@@ -51,7 +66,8 @@ record DistroMessage(@Nullable Operation dataOperation, @Nullable Data distroDat
      */
     static <T> T read(byte[] json, Class<T> type, String where) {
         try {
-            return ClientData.required(JSON.readValue(json, type), where);
+            JsonMapper mapper = type == Snapshot.class ? SNAPSHOT_JSON : JSON;
+            return ClientData.required(mapper.readValue(json, type), where);
         } catch (JacksonException wrong) {
             String path =
                     wrong.getPath().stream()

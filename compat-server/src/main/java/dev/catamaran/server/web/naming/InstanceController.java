@@ -91,9 +91,16 @@ public final class InstanceController {
     @DeleteMapping({V1, V2})
     void deregister(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
-        InstanceKey key = params.instanceKey();
         boolean ephemeral = isEphemeral(params);
+        InstanceKey key =
+                ephemeral && !namesCluster(params)
+                        ? naming.inAnyCluster(params.instanceKey())
+                        : params.instanceKey();
         answer(request, response, ephemeral, () -> naming.deregister(key, ephemeral));
+    }
+
+    private static boolean namesCluster(Params params) {
+        return params.find("clusterName", "cluster").isPresent();
     }
 
     private void answer(
@@ -119,8 +126,14 @@ public final class InstanceController {
     }
 
     private void beat(Params params, HttpServletRequest request, HttpServletResponse response) {
-        Optional<InstanceRecord> declared = params.find("beat").map(beat -> declared(params, beat));
+        Optional<JsonFields> full =
+                params.find("beat")
+                        .map(json -> new JsonFields(Forms.object(json, "beat"), "beat."));
+        Optional<InstanceRecord> declared = full.map(beat -> declared(params, beat));
         InstanceKey key = declared.map(InstanceRecord::key).orElseGet(params::instanceKey);
+        if (!namesCluster(params) && full.map(beat -> beat.text("cluster")).orElse("").isEmpty()) {
+            key = naming.inAnyCluster(key);
+        }
         AsyncResponse.send(
                 request,
                 response,
@@ -128,8 +141,7 @@ public final class InstanceController {
     }
 
     /** The instance of a full heartbeat. It has no enabled flag. */
-    private static InstanceRecord declared(Params params, String json) {
-        JsonFields beat = new JsonFields(Forms.object(json, "beat"), "beat.");
+    private static InstanceRecord declared(Params params, JsonFields beat) {
         String cluster =
                 beat.text("cluster").isEmpty()
                         ? params.text("clusterName", "")
