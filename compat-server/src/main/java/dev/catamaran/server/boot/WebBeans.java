@@ -16,6 +16,7 @@ import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.legacy.RulesKeeper;
 import dev.catamaran.server.transition.HomeCluster;
 import dev.catamaran.server.web.AccessFilter;
+import dev.catamaran.server.web.BodyDeadlineValve;
 import dev.catamaran.server.web.BodyLimitFilter;
 import dev.catamaran.server.web.ContextPathFilter;
 import dev.catamaran.server.web.MemberFilter;
@@ -28,6 +29,7 @@ import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.InstanceServlet;
 import dev.catamaran.server.web.naming.LongHold;
 import dev.catamaran.server.write.WriteService;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -142,6 +144,12 @@ class WebBeans {
         bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 2);
         bean.setAsyncSupported(true);
         return bean;
+    }
+
+    /** Stalled bodies may keep a quarter of Tomcat's threads. */
+    @Bean
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> bodyDeadline() {
+        return new BodyDeadlineValve(Duration.ofSeconds(5), 16)::install;
     }
 
     /** 1.x clients send forms with PUT and DELETE too; the container reads only those of POST. */

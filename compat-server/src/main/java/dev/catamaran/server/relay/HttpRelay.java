@@ -9,6 +9,9 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +35,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
 
     /** The buffers that Tomcat and the HTTP client keep for one open call. */
     private static final int CALL_KB = 186;
+
+    private static final int PIECE_BYTES = 64 << 10;
 
     /** Threads that copy answers; a call that waits for its answer has none. */
     private static final int WRITERS = 32;
@@ -147,29 +152,28 @@ public final class HttpRelay implements Filter, AutoCloseable {
                     ? new Refused(501, now.whyNone())
                     : notNow(now.whyNone());
         }
-        long length =
-                request.getHeader("Transfer-Encoding") == null
-                        ? Math.max(0, request.getContentLengthLong())
-                        : MAX_BODY_BYTES;
-        int kb = CALL_KB + (int) (length >> 10);
-        if (!freeKb.tryAcquire(kb)) {
-            throw notNow(
-                    "relayed calls fill a third of this member's heap; try another, or give it"
-                            + " more");
-        }
+        reserve(CALL_KB);
+        int kb = CALL_KB;
         boolean started = false;
         try {
-            byte[] body =
-                    length == 0
-                            ? new byte[0]
-                            : request.getInputStream().readNBytes(MAX_BODY_BYTES + 1);
-            if (body.length > MAX_BODY_BYTES) {
-                throw tooLarge();
-            }
-            int unused = (int) (length >> 10) - (body.length >> 10);
-            freeKb.release(unused);
-            kb -= unused;
-            RelayedRequest relayed = RelayedRequest.of(request, path, body);
+            // memory is reserved as the body arrives, so that a stalled upload holds none
+            InputStream in = request.getInputStream();
+            List<byte[]> pieces = new ArrayList<>();
+            int length = 0;
+            byte[] piece;
+            do {
+                piece = in.readNBytes(PIECE_BYTES);
+                length += piece.length;
+                if (length > MAX_BODY_BYTES) {
+                    throw tooLarge();
+                }
+                reserve(piece.length >> 10);
+                kb += piece.length >> 10;
+                pieces.add(piece);
+            } while (piece.length == PIECE_BYTES);
+            ByteBuffer body = ByteBuffer.allocate(length);
+            pieces.forEach(body::put);
+            RelayedRequest relayed = RelayedRequest.of(request, path, body.array());
             List<ChangeNotice> changes =
                     kind == RelayRoutes.Kind.CONFIG_WRITE
                             ? relayed.changes(System.currentTimeMillis())
@@ -200,6 +204,14 @@ public final class HttpRelay implements Filter, AutoCloseable {
             if (!started) {
                 freeKb.release(kb);
             }
+        }
+    }
+
+    private void reserve(int kb) throws Refused {
+        if (!freeKb.tryAcquire(kb)) {
+            throw notNow(
+                    "relayed calls fill a third of this member's heap; try another, or give it"
+                            + " more");
         }
     }
 

@@ -43,6 +43,9 @@ public final class AccessFilter implements Filter {
     /** The request attribute that says whether the caller may write the service that it reads. */
     private static final String MAY_WRITE = AccessFilter.class.getName() + ".mayWrite";
 
+    /** The request attribute with the namespace that the caller of a list may read. */
+    private static final String NAMESPACE = AccessFilter.class.getName() + ".namespace";
+
     private final Authenticator authenticator;
     private final AuthSettings settings;
     private final Map<String, String> identity;
@@ -90,7 +93,7 @@ public final class AccessFilter implements Filter {
                         "it shows neither this member's server identity nor a valid login: "
                                 + denied.reason(),
                         "give this member the server identity and the token secret with which that"
-                            + " server runs");
+                                + " server runs");
             }
             String error =
                     denied.status() == AccessDenied.FORBIDDEN ? "Forbidden" : "Service Unavailable";
@@ -125,7 +128,8 @@ public final class AccessFilter implements Filter {
                 && isFromOtherSite(request)) {
             throw AccessDenied.because(
                     "a page of another origin made this call; send it from a script, or from this"
-                            + " member's own pages");
+                            + " member's own pages. A proxy must pass on Host with its port (nginx:"
+                            + " $http_host)");
         }
         boolean guarded =
                 settings.enabled()
@@ -140,8 +144,11 @@ public final class AccessFilter implements Filter {
                             MAY_WRITE,
                             authenticator.require(
                                     credentials(request), service(request), Action.READ));
-            case LIST ->
-                    authenticator.require(credentials(request), namespace(request), Action.READ);
+            case LIST -> {
+                ServiceKey scope = namespace(request);
+                authenticator.require(credentials(request), scope, Action.READ);
+                request.setAttribute(NAMESPACE, scope.namespace());
+            }
             case WRITE ->
                     authenticator.require(credentials(request), service(request), Action.WRITE);
             default -> Callers.proved(request, authenticator.requireAdmin(credentials(request)));
@@ -161,8 +168,12 @@ public final class AccessFilter implements Filter {
     /** A browser sends no {@code Origin} with an image or a link, but says where they came from. */
     private static boolean isFromOtherSite(HttpServletRequest request) {
         String origin = request.getHeader("Origin");
+        String site = request.getHeader("Sec-Fetch-Site");
+        // no page can set this header, and a proxy may have dropped the port from Host
+        if ("same-origin".equals(site)) {
+            return false;
+        }
         if (origin == null) {
-            String site = request.getHeader("Sec-Fetch-Site");
             return "cross-site".equals(site) || "same-site".equals(site);
         }
         String host = origin.replaceFirst("^https?://", "");
@@ -241,6 +252,12 @@ public final class AccessFilter implements Filter {
                         ? params.text("groupName", "*")
                         : "*",
                 "*");
+    }
+
+    /** Whether a list may show a service: after a login, only those of the checked namespace. */
+    public static boolean mayList(HttpServletRequest request, ServiceKey service) {
+        Object checked = request.getAttribute(NAMESPACE);
+        return checked == null || checked.equals(service.namespace());
     }
 
     /**

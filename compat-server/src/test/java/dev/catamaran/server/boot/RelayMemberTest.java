@@ -363,6 +363,69 @@ class RelayMemberTest {
     }
 
     @Test
+    void theNamesForOldClientsKeepToTheNamespaceThatWasChecked() throws Exception {
+        assertThat(as("stranger", "GET", "/registry/v1/ns/api/allDomNames?namespaceId=dev"))
+                .startsWith("200 ")
+                .doesNotContain("orders");
+        assertThat(as("reader", "GET", "/registry/v1/ns/api/allDomNames")).contains("orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same-origin, 200", "same-site, 403"})
+    void believesTheBrowserWhenAProxyDropsThePortFromHost(String site, int status)
+            throws Exception {
+        assertThat(
+                        member.send(
+                                "GET",
+                                "/catamaran/v1/status",
+                                "",
+                                "Authorization",
+                                "Bearer " + ADMIN_TOKEN,
+                                "Origin",
+                                "https://proxy.invalid:8443",
+                                "Sec-Fetch-Site",
+                                site))
+                .startsWith(status + " ");
+    }
+
+    @Test
+    void stalledUploadsReserveNoMemory() throws Exception {
+        upstream.on("/v1/cs/configs", "true");
+        String head =
+                "POST "
+                        + CONFIG
+                        + " HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\n"
+                        + "Transfer-Encoding: chunked\r\n\r\n";
+        // enough to fill the relay's third of the heap at 16 MiB each, but not the member's threads
+        long count = Math.min(48, Runtime.getRuntime().maxMemory() / 3 / (16 << 20) + 1);
+        List<Socket> uploads = new ArrayList<>();
+        try {
+            for (int i = 0; i < count; i++) {
+                Socket upload =
+                        new Socket(
+                                InetAddress.getLoopbackAddress(),
+                                URI.create("http://" + member.address()).getPort());
+                uploads.add(upload);
+                upload.setSoTimeout(20_000);
+                upload.getOutputStream().write(head.getBytes(UTF_8));
+                assertThat(new String(upload.getInputStream().readNBytes(17), UTF_8))
+                        .isEqualTo("HTTP/1.1 100 \r\n\r\n");
+            }
+            for (Socket upload : uploads) {
+                upload.getOutputStream().write("1\r\na\r\n0\r\n\r\n".getBytes(UTF_8));
+            }
+            for (Socket upload : uploads) {
+                assertThat(new String(upload.getInputStream().readNBytes(12), UTF_8))
+                        .isEqualTo("HTTP/1.1 200");
+            }
+        } finally {
+            for (Socket upload : uploads) {
+                upload.close();
+            }
+        }
+    }
+
+    @Test
     void checksGrpcRequestsToo() {
         String register =
                 "{\"serviceName\":\"grpc\",\"type\":\"registerInstance\",\"instance\":{\"ip\":\"127.0.0.9\",\"port\":80}}";
@@ -380,6 +443,14 @@ class RelayMemberTest {
 
             assertThat(refused.type()).isEqualTo("InstanceResponse");
             assertThat(RpcCaller.json(refused).path("errorCode").asInt()).isEqualTo(403);
+            assertThat(RpcCaller.json(refused).path("success")).hasToString("false");
+            // parsing this would end in 400
+            String flood = "[" + "{},".repeat(30_000) + "{}]";
+            assertThat(
+                            RpcCaller.json(client.ask("InstanceRequest", flood))
+                                    .path("errorCode")
+                                    .asInt())
+                    .isEqualTo(403);
             assertThat(Replies.isOk(client.ask("ServiceQueryRequest", register))).isFalse();
             assertThat(
                             Replies.isOk(

@@ -26,11 +26,11 @@ import dev.catamaran.server.web.Envelope;
 import dev.catamaran.server.web.Responses;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -253,8 +253,11 @@ public final class ServiceController {
 
     /** The names of all services by namespace, for DNS-F. */
     @RequestMapping("/nacos/v1/ns/api/allDomNames")
-    ResponseEntity<String> allNames() {
-        SortedSet<ServiceKey> services = naming.view().services();
+    ResponseEntity<String> allNames(HttpServletRequest request) {
+        List<ServiceKey> services =
+                naming.view().services().stream()
+                        .filter(key -> AccessFilter.mayList(request, key))
+                        .toList();
         return Api.V1.data(
                 new AllNames(
                         services.size(),
