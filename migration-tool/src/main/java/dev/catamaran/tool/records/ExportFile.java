@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -151,7 +153,7 @@ public record ExportFile(ExportHeader header, RecordSet records) {
     }
 
     private static JsonNode firstLine(Path file) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file);
+        try (InputStream bytes = open(file);
                 BufferedReader in = SavedText.reader(bytes)) {
             String first = new BoundedLines(in, file).next(MAX_HEADER);
             return checked(first == null ? "" : first, file);
@@ -167,7 +169,7 @@ public record ExportFile(ExportHeader header, RecordSet records) {
         if (!holdsConfiguration(file)) {
             return;
         }
-        try (InputStream bytes = Files.newInputStream(file);
+        try (InputStream bytes = open(file);
                 BufferedReader in = SavedText.reader(bytes)) {
             BoundedLines lines = new BoundedLines(in, file);
             String line = lines.next(MAX_LINE);
@@ -200,7 +202,7 @@ public record ExportFile(ExportHeader header, RecordSet records) {
      *     says; the message names what and where
      */
     public static ExportFile read(Path file) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file);
+        try (InputStream bytes = open(file);
                 BufferedReader in = SavedText.reader(bytes)) {
             BoundedLines lines = new BoundedLines(in, file);
             String first = lines.next(MAX_HEADER);
@@ -228,6 +230,30 @@ public record ExportFile(ExportHeader header, RecordSet records) {
                                 + ". It was cut off or edited: export it again");
             }
             return new ExportFile(header, records);
+        }
+    }
+
+    /** Opens a file, unless it is an archive. */
+    private static InputStream open(Path file) throws IOException {
+        PushbackInputStream in = new PushbackInputStream(Files.newInputStream(file), 4);
+        try {
+            byte[] start = in.readNBytes(4);
+            String magic = HexFormat.of().formatHex(start);
+            if (magic.equals("504b0304") || magic.equals("504b0506")) {
+                throw new IOException(
+                        file
+                                + " is no export file but a zip archive. Unpack it if it holds one;"
+                                + " import a config export of the Nacos console in the console");
+            }
+            if (magic.startsWith("1f8b")) {
+                throw new IOException(
+                        file + " is no export file but a gzip archive. Unpack it with gunzip");
+            }
+            in.unread(start);
+            return in;
+        } catch (IOException refused) {
+            in.close();
+            throw refused;
         }
     }
 

@@ -116,6 +116,16 @@ class ExportFileTest {
                 .hasMessageContaining("format 3");
     }
 
+    @Test
+    void namesAnArchiveAsOne() throws IOException {
+        Path zip = Files.write(folder.resolve("a"), new byte[] {'P', 'K', 3, 4, 20, 0});
+        Path gzip = Files.write(folder.resolve("b"), new byte[] {0x1f, (byte) 0x8b, 8, 0});
+
+        assertThatThrownBy(() -> ExportFile.read(zip))
+                .hasMessageContainingAll("zip archive", "Unpack", "console");
+        assertThatThrownBy(() -> ExportFile.read(gzip)).hasMessageContaining("gunzip");
+    }
+
     /** As Notepad saves it. */
     @Test
     void aMarkAndLineEndsOfAnEditorChangeNothing() throws IOException {

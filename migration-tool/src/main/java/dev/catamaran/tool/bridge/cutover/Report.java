@@ -114,9 +114,14 @@ public record Report(
     private static void section(List<String> lines, String title, List<String> items) {
         if (!items.isEmpty()) {
             lines.add(title);
-            items.forEach(item -> lines.add("  " + item));
+            items.forEach(item -> lines.add("  " + oneLine(item)));
             lines.add("");
         }
+    }
+
+    /** Names and labels come from clients, which must not be able to add a line to the report. */
+    private static String oneLine(String text) {
+        return text.replace("\n", "\\n").replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
     }
 
     /** A page that needs no other file. */

@@ -23,4 +23,16 @@ class ReportTest {
                 .doesNotContain("<script")
                 .contains("&lt;script&gt;", "<td>[::1]<td>");
     }
+
+    @Test
+    void aClientCannotStartALineOfTheText() {
+        String forged = "app\nFORGED";
+        Report.Usage usage = new Report.Usage("subscribes", forged, "127.0.0.9", forged, "", "");
+
+        assertThat(
+                        new Report(false, "", "", List.of(usage), List.of(forged), List.of(forged))
+                                .lines())
+                .noneMatch(line -> line.contains("\n"))
+                .contains("  app\\nFORGED");
+    }
 }
