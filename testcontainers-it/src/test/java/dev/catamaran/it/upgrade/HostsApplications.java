@@ -44,8 +44,8 @@ final class HostsApplications {
     private static final List<String> STORES = PersistentWriter.SERVICES;
     private static final int PORT = 8080;
 
-    /** All of these end during a long step, which must stay within the default allow-missing. */
-    private static final int DEPLOYED_AT_ONCE = 5;
+    /** These and two probes end during a long step, and must stay within allow-missing. */
+    private static final int DEPLOYED_AT_ONCE = 3;
 
     private static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
