@@ -219,13 +219,18 @@ public final class MemberFilter implements Filter {
         String path = requireNonNull(http.getServletPath(), "path is null");
         String source = requireNonNull(request.getRemoteAddr(), "source is null");
         if (isForMembers(http, path)) {
+            if (isFromNacos(http, path, source)) {
+                // The asynchronous HTTP client of Nacos 1.3 to 1.4.2 dies for good if a connection
+                // closes under a request, as a kept one can when this member stops.
+                ((HttpServletResponse) response).setHeader("Connection", "close");
+            }
             if (!mayCall(http, path, source) && !(lookAgain() && mayCall(http, path, source))) {
                 refuse(
                         http,
                         response,
                         "source address " + source + " is no member's",
                         "give all servers the same member list, and all members the same"
-                            + " catamaran.planned");
+                                + " catamaran.planned");
                 return;
             }
             if (!identified(http) && !isFromNacos(http, path, source)) {
@@ -234,7 +239,7 @@ public final class MemberFilter implements Filter {
                         response,
                         "the identity header of members is missing or wrong",
                         "give all members the same server identity, and restart those that had"
-                            + " another");
+                                + " another");
                 return;
             }
             if (isOfAnotherCluster(http, path)) {

@@ -31,6 +31,7 @@ class MemberFilterTest {
     private final Map<String, List<String>> names =
             new HashMap<>(Map.of("one", List.of("10.0.0.1"), "two", List.of("10.0.0.2")));
     private final Map<String, String> headers = new HashMap<>();
+    private final List<String> answered = new ArrayList<>();
     private long nanos;
     private String method = "POST";
     private int looks;
@@ -70,6 +71,16 @@ class MemberFilterTest {
         }
         assertThat(call(HttpLeaseTransport.PATH, "10.0.0.2")).isEqualTo(403);
         assertThat(refusals.recent()).as("no caller said that it is a server").isEmpty();
+    }
+
+    @Test
+    void onlyANacosServerKeepsNoConnectionThatCouldCloseUnderItsNextRequest() throws Exception {
+        call("/nacos/v1/core/cluster/report", "10.0.0.1");
+        call("/nacos/v1/ns/instance", "10.0.0.2");
+        assertThat(answered).isEmpty();
+
+        call("/nacos/v1/core/cluster/report", "10.0.0.2");
+        assertThat(answered).containsExactly("Connection: close");
     }
 
     @Test
@@ -207,7 +218,7 @@ class MemberFilterTest {
                                 });
     }
 
-    private static HttpServletResponse response(int[] status) {
+    private HttpServletResponse response(int[] status) {
         return (HttpServletResponse)
                 Proxy.newProxyInstance(
                         MemberFilterTest.class.getClassLoader(),
@@ -219,6 +230,8 @@ class MemberFilterTest {
                                     return new PrintWriter(new StringWriter());
                                 }
                                 case "setContentType" -> {}
+                                case "setHeader" ->
+                                        answered.add(arguments[0] + ": " + arguments[1]);
                                 default -> throw new AssertionError(method);
                             }
                             return null;

@@ -35,7 +35,9 @@ final class UpgradeRun {
 
     @Option(
             names = "--dry-run",
-            description = "Run upgrade check, and print the steps and commands.")
+            description =
+                    "Run upgrade check, and print the steps, with your commands if the file has"
+                        + " any.")
     private boolean dryRun;
 
     @Option(

@@ -12,6 +12,7 @@ import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +120,11 @@ public final class Driver {
     public Result run() {
         try {
             job.update(progress -> progress);
+            if (!job.progress().done().isEmpty()) {
+                watcher.record(
+                        Event.Kind.RESUMED,
+                        "a new run goes on; between runs the cluster is not watched");
+            }
             if (options.takeOver()) {
                 canaries.takeOver();
             }

@@ -42,7 +42,7 @@ public interface Platform {
     }
 
     /** What the platform leaves on the nodes, for the report. */
-    default List<String> leftBehind() {
+    default List<String> leftBehind(boolean upgraded) {
         return List.of();
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -197,13 +198,15 @@ final class Watcher implements Observer.Alarm {
                         (one, other) -> one.compareTo(other) > 0 ? one : other);
             }
         }
+        Set<String> ofApplications = reading.live();
+        ofApplications.removeIf(Watcher::isCanary);
         Event sample =
                 new Event(
                         now,
                         Event.Kind.SAMPLE,
                         "",
-                        reading.live().size(),
-                        reading.leastVisible().orElse(0));
+                        ofApplications.size(),
+                        reading.leastVisible(ofApplications));
         if (sample.live() != lastSample.live()
                 || sample.visible() != lastSample.visible()
                 || now - lastSample.atMs() >= SAMPLE_REPEAT_MS) {
@@ -229,7 +232,7 @@ final class Watcher implements Observer.Alarm {
 
     /** It is harm if more came back than applications may restart, but too late for an undo. */
     private void recordReturns() {
-        returnedInStep.keySet().removeIf(instance -> instance.contains(Canary.GROUP));
+        returnedInStep.keySet().removeIf(Watcher::isCanary);
         if (!returnedInStep.isEmpty()) {
             boolean many =
                     returnedInStep.size() > 1
@@ -248,6 +251,10 @@ final class Watcher implements Observer.Alarm {
             record(many ? Event.Kind.HARM : Event.Kind.DISTURBANCE, text);
             returnedInStep.clear();
         }
+    }
+
+    private static boolean isCanary(String instance) {
+        return instance.contains("##" + Canary.GROUP + "@@");
     }
 
     private void recordDisturbances(List<Verdict.Episode> ended) {

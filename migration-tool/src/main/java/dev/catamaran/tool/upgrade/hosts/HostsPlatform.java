@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,17 +119,32 @@ public final class HostsPlatform implements Platform {
     }
 
     @Override
-    public List<String> leftBehind() {
-        return List.of(
+    public List<String> leftBehind(boolean upgraded) {
+        List<String> left = new ArrayList<>();
+        left.add(
                 "On the nodes, %s holds Catamaran, the saved settings with their secrets, and in backup/ a copy of the home; the first node also has the database's dump there."
-                        .formatted(each(Hosts.Host::dir)),
-                "Nacos 2.x is unpacked in %s. Nacos 1.x stays in %s."
-                        .formatted(each(Hosts.Host::nacos2), each(Hosts.Host::home)),
-                hosts.machines().stream().allMatch(host -> host.unit().equals(Hosts.NONE))
-                        ? "No server starts at boot. Start Nacos 2.x with JAVA_HOME=%s and the variables of conf/catamaran.env, and remove any boot script of Nacos 1.x."
-                                .formatted(each(Hosts.Host::java))
-                        : "Of the units catamaran, catamaran-companion, nacos2 and %s, only that of the running server is enabled. Nacos 2.x runs on %s."
-                                .formatted(each(Hosts.Host::unit), each(Hosts.Host::java)));
+                        .formatted(each(Hosts.Host::dir)));
+        left.add(
+                "Nacos 2.x is unpacked in %s, for the Java in %s. Nacos 1.x stays in %s."
+                        .formatted(
+                                each(Hosts.Host::nacos2),
+                                each(Hosts.Host::java),
+                                each(Hosts.Host::home)));
+        if (hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))) {
+            left.add(
+                    "Of the units catamaran, catamaran-companion, nacos2 and %s, only those of running servers are enabled."
+                            .formatted(each(Hosts.Host::unit)));
+        } else if (upgraded) {
+            left.add(
+                    "Without a unit, Nacos 2.x does not start at boot. Replace any boot script of"
+                            + " Nacos 1.x with one that exports that JAVA_HOME and the variables of"
+                            + " conf/catamaran.env, and runs the new bin/startup.sh.");
+        } else {
+            left.add(
+                    "Without a unit, no member starts at boot. A boot script of Nacos 1.x must not"
+                            + " run on a node that has a member.");
+        }
+        return left;
     }
 
     private String each(Function<Hosts.Host, String> value) {

@@ -161,7 +161,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                         observer.file().addresses(),
                         result,
                         store.timeline(),
-                        platform.leftBehind());
+                        platform.leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
         return new Ending(id, result, write(report, folder), report.harm());
     }
 

@@ -115,7 +115,7 @@ public record UpgradeReport(
         %s
         <h2>Timeline</h2>
         <p class="note">A step is done when every node is ready, passes canaries, behaves as before
-        and holds the same records. Instances from before it that no node has have ended or were
+        and holds the same records. An instance that is no longer there has ended, or was
         lost. A disturbance is too short to count as harm.</p>
         <div class="table"><table><tr><th>Time (UTC)</th><th>What</th><th>Node</th><th>Took</th><th>Result</th></tr>
         %s</table></div>

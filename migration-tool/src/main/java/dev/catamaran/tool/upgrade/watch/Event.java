@@ -14,7 +14,9 @@ public record Event(long atMs, Kind kind, String text, int live, int visible) {
         /** A symptom, recorded when it has ended. */
         DISTURBANCE,
         HARM,
-        UNDO
+        UNDO,
+        /** A run went on with the job; nobody watched since the one before had ended. */
+        RESUMED
     }
 
     public static Event of(long atMs, Kind kind, String text) {

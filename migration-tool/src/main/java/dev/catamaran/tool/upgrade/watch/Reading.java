@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.watch;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** What the nodes showed to a client at about one moment. */
@@ -64,8 +63,12 @@ public record Reading(List<NodeReading> nodes) {
         return live;
     }
 
-    /** How many instances the node with the shortest list shows; empty if no node lists. */
-    public Optional<Integer> leastVisible() {
-        return listing().stream().map(node -> node.instances().size()).min(Integer::compare);
+    /** How many of these instances the node that lacks the most lists; none if no node lists. */
+    public int leastVisible(Set<String> instances) {
+        return listing().stream()
+                .mapToInt(
+                        node -> (int) node.instances().stream().filter(instances::contains).count())
+                .min()
+                .orElse(0);
     }
 }

@@ -94,9 +94,13 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
                 .stream()
                 .map(
                         group ->
-                                "for %d s, %s"
+                                "%s, %s"
                                         .formatted(
-                                                group.get(0).length().toSeconds(),
+                                                group.get(0).length().toSeconds() == 0
+                                                        ? "briefly"
+                                                        : "for "
+                                                                + group.get(0).length().toSeconds()
+                                                                + " s",
                                                 group.get(0).symptom().describe(group.size() - 1)))
                 .toList();
     }
