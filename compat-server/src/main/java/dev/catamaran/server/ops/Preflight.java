@@ -273,7 +273,7 @@ public final class Preflight {
                 refusal.peer(),
                 "this member refused its call of " + refusal.path() + ": " + refusal.reason(),
                 "it may take this member for DOWN, and its instances and changes may not arrive"
-                    + " here",
+                        + " here",
                 refusal.remedy());
     }
 

@@ -37,7 +37,7 @@ final class UpgradeRun {
             names = "--dry-run",
             description =
                     "Run upgrade check, and print the steps, with your commands if the file has"
-                        + " any.")
+                            + " any.")
     private boolean dryRun;
 
     @Option(

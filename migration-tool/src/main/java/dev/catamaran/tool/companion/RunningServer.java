@@ -108,7 +108,7 @@ public final class RunningServer {
                 if (Files.exists(yaml)) {
                     throw new CompanionRefusal(
                             ("the server also loads %s, and only properties files can be read. Move"
-                                 + " its settings into conf/application.properties.")
+                                            + " its settings into conf/application.properties.")
                                     .formatted(yaml));
                 }
             }

@@ -55,7 +55,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     /** Why a member {@linkplain #awaitsSnapshotFrom awaits a snapshot}. */
     public static final String SNAPSHOT_REASON =
             "this member has no records, and the log of naming_persistent_service may lack older"
-                + " ones; it serves nothing before a snapshot";
+                    + " ones; it serves nothing before a snapshot";
 
     /**
      * JRaft sends a snapshot only for entries that it has dropped, and keeps those since the last

@@ -69,7 +69,7 @@ final class UpstreamController {
                                     "bad-order",
                                     "'writes' is neither companion nor auto",
                                     "send the body {\"writes\":\"companion\"} or"
-                                        + " {\"writes\":\"auto\"}")
+                                            + " {\"writes\":\"auto\"}")
                             .toString());
         }
         boolean companion = writes.get().equals(COMPANION);
@@ -80,7 +80,7 @@ final class UpstreamController {
                                     "no-companion",
                                     "no companion answers this member",
                                     "start one with 'catamaran companion' and set"
-                                        + " catamaran.config.upstream")
+                                            + " catamaran.config.upstream")
                             .toString());
         }
         upstreams.preferCompanions(companion);
