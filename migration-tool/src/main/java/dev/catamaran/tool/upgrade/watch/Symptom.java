@@ -27,6 +27,7 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
         /** An election takes up to 15 s. */
         FAILED_WRITE(20),
         /** A Nacos server refuses logins for some seconds after its start. */
+        REFUSED_LOGIN(20),
         FAILED_LIST(20),
         NO_ANSWER(5);
 
@@ -46,7 +47,7 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
         for (NodeReading node : reading.nodes()) {
             String at = node.address();
             if (node.answer() == Answer.FORBIDDEN) {
-                symptoms.add(new Symptom(Kind.FAILED_LIST, at, "", node.error()));
+                symptoms.add(new Symptom(Kind.REFUSED_LOGIN, at, "", node.error()));
             }
             if (expected.excuses(at)) {
                 continue;
@@ -106,6 +107,9 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
             case SEEN_DOWN -> "%s sees %s as DOWN".formatted(node, subject);
             case FAILED_WRITE -> "%s fail through %s (%s)".formatted(subject, node, detail);
             case FAILED_LIST -> "%s lists no instances (%s)".formatted(node, detail);
+            case REFUSED_LOGIN ->
+                    "%s refuses the admin's login, and so probably every client's. Compare its token secret and login settings with the others' (%s)"
+                            .formatted(node, detail);
             case NO_ANSWER -> node + " has stopped answering";
         };
     }

@@ -118,8 +118,11 @@ class TrialStartTest {
                 management.server.port=8849
                 """);
         String manifest =
-                "Manifest-Version: 1.0\nStart-Class: com.alibaba.nacos.Nacos\n"
-                        + "Implementation-Version: 2.5.1\n";
+                """
+                Manifest-Version: 1.0
+                Start-Class: com.alibaba.nacos.Nacos
+                Implementation-Version: 2.5.1
+                """;
         new JarOutputStream(
                         Files.newOutputStream(write("nacos/target/nacos-server.jar", "")),
                         new Manifest(new ByteArrayInputStream(manifest.getBytes(UTF_8))))
