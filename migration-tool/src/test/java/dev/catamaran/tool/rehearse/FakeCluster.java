@@ -22,7 +22,9 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,20 +44,23 @@ final class FakeCluster implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<Stack, RegistryTable> tables = new EnumMap<>(Stack.class);
-    private final int mirrorForgetsEvery;
+    private final boolean mirrorForgets;
+
+    /** Records that the JRaft table ignores for good, so that no later write hides the loss. */
+    private final Set<InstanceKey> forgotten = new HashSet<>();
+
     private Phase phase = Phase.LEGACY;
     private long epoch;
-    private int copied;
 
     /**
      * A cluster in LEGACY.
      *
-     * @param mirrorForgetsEvery the mirror does not copy every n-th change; 0 if it copies all
+     * @param mirrorForgets whether the mirror forgets the records that are written in MIRRORING
      */
-    FakeCluster(RegistryTable legacy, int mirrorForgetsEvery) throws IOException {
+    FakeCluster(RegistryTable legacy, boolean mirrorForgets) throws IOException {
         tables.put(Stack.LEGACY, legacy);
         tables.put(Stack.JRAFT, RegistryTable.EMPTY);
-        this.mirrorForgetsEvery = mirrorForgetsEvery;
+        this.mirrorForgets = mirrorForgets;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.setExecutor(threads);
@@ -137,26 +142,30 @@ final class FakeCluster implements AutoCloseable {
     }
 
     private String write(String method, Map<String, String> params) {
-        RegistryCommand command = command(method, params);
-        boolean jraft = phase == Phase.JRAFT || phase == Phase.FINALIZED;
-        Stack primary = jraft ? Stack.JRAFT : Stack.LEGACY;
-        tables.put(primary, TableEdit.apply(table(primary), command));
-        copied++;
-        boolean forgets = mirrorForgetsEvery > 0 && copied % mirrorForgetsEvery == 0;
-        if (!forgets && (phase == Phase.MIRRORING || phase == Phase.JRAFT)) {
-            Stack other = jraft ? Stack.LEGACY : Stack.JRAFT;
-            tables.put(other, TableEdit.apply(table(other), command));
+        InstanceKey key = key(params);
+        RegistryCommand command = command(method, key, params);
+        if (mirrorForgets && phase == Phase.MIRRORING) {
+            forgotten.add(key);
+        }
+        if (phase != Phase.FINALIZED) {
+            tables.put(Stack.LEGACY, TableEdit.apply(table(Stack.LEGACY), command));
+        }
+        if (phase != Phase.LEGACY && !forgotten.contains(key)) {
+            tables.put(Stack.JRAFT, TableEdit.apply(table(Stack.JRAFT), command));
         }
         return "ok";
     }
 
-    private static RegistryCommand command(String method, Map<String, String> params) {
-        InstanceKey key =
-                new InstanceKey(
-                        service(params),
-                        params.getOrDefault("ip", ""),
-                        Integer.parseInt(params.getOrDefault("port", "0")),
-                        params.getOrDefault("clusterName", ""));
+    private static InstanceKey key(Map<String, String> params) {
+        return new InstanceKey(
+                service(params),
+                params.getOrDefault("ip", ""),
+                Integer.parseInt(params.getOrDefault("port", "0")),
+                params.getOrDefault("clusterName", ""));
+    }
+
+    private static RegistryCommand command(
+            String method, InstanceKey key, Map<String, String> params) {
         if (method.equals("DELETE")) {
             return new RegistryCommand.RemoveInstance(key);
         }

@@ -78,7 +78,7 @@ class RehearsalTest {
 
     @Test
     void passesWhenNothingIsLost() throws IOException {
-        try (FakeCluster cluster = new FakeCluster(base(1), 0)) {
+        try (FakeCluster cluster = new FakeCluster(base(1), false)) {
             RehearsalReport report = play(cluster, base(1), STEPS);
 
             assertThat(report.verdict())
@@ -99,7 +99,7 @@ class RehearsalTest {
 
     @Test
     void failsWhenTheMirrorForgets() throws IOException {
-        try (FakeCluster cluster = new FakeCluster(base(1), 2)) {
+        try (FakeCluster cluster = new FakeCluster(base(1), true)) {
             List<Step> steps = new ArrayList<>(STEPS);
             steps.remove(new Step.Checkpoint(false));
             steps.remove(new Step.KillMember(Step.Victim.PRIMARY_LEADER));
@@ -112,7 +112,7 @@ class RehearsalTest {
 
     @Test
     void stopsAtTheFirstStepThatCannotBeTakenAndSaysWhy() throws IOException {
-        try (FakeCluster cluster = new FakeCluster(base(1), 0)) {
+        try (FakeCluster cluster = new FakeCluster(base(1), false)) {
             List<Step> steps = List.of(new Step.Checkpoint(true), new Step.StartLoad());
             RehearsalReport report = play(cluster, base(1), steps);
 
