@@ -18,7 +18,7 @@ import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.writers.Digests;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.v1.LegacyKey;
-import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.catamaran.it;
 import dev.catamaran.it.server.ProcessClock;
 import dev.catamaran.it.server.ProcessFaults;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.members.MemberProcess;
 import dev.catamaran.tool.rehearse.plan.Step;
 import java.io.IOException;
 import java.nio.file.Files;

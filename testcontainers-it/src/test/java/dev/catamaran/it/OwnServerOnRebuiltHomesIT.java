@@ -14,7 +14,7 @@ import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

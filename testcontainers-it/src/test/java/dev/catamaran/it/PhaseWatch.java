@@ -1,8 +1,8 @@
 package dev.catamaran.it;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.rehearse.members.ClusterStatus;
-import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.live.admin.ClusterStatus;
+import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

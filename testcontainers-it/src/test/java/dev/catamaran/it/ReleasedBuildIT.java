@@ -13,7 +13,7 @@ import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.live.admin.MemberApi;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,30 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.command.bridge.BridgeCommand;
+import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.command.common.Failures;
+import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.command.common.ToolVersion;
+import dev.catamaran.tool.command.data.ExportCommand;
+import dev.catamaran.tool.command.data.MigrateCommand;
+import dev.catamaran.tool.command.data.VerifyCommand;
+import dev.catamaran.tool.command.diagnose.DoctorCommand;
+import dev.catamaran.tool.command.diagnose.ExplainCommand;
+import dev.catamaran.tool.command.diagnose.PlanCommand;
+import dev.catamaran.tool.command.home.BackupCommand;
+import dev.catamaran.tool.command.home.InspectCommand;
+import dev.catamaran.tool.command.home.RebuildCommand;
+import dev.catamaran.tool.command.home.RestoreCommand;
+import dev.catamaran.tool.command.home.SchemaCommand;
+import dev.catamaran.tool.command.jobs.JobsCommand;
+import dev.catamaran.tool.command.upgrade.AuditCommand;
+import dev.catamaran.tool.command.upgrade.CompanionCommand;
+import dev.catamaran.tool.command.upgrade.HoldCommand;
+import dev.catamaran.tool.command.upgrade.PhaseCommand;
+import dev.catamaran.tool.command.upgrade.RehearseCommand;
+import dev.catamaran.tool.command.upgrade.ReleaseCommand;
+import dev.catamaran.tool.command.upgrade.StatusCommand;
+import dev.catamaran.tool.command.upgrade.UpgradeCommand;
 import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.job.NoJournalException;
 import java.io.File;
@@ -70,7 +95,7 @@ public final class CatamaranTool implements Runnable {
     }
 
     /** The command line with all its verbs. */
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         return new CommandLine(new CatamaranTool(CommandSpec.create()))
                 .registerConverter(Path.class, TypedPath::of)
                 .setCaseInsensitiveEnumValuesAllowed(true)

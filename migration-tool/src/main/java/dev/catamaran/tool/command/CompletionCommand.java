@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.command.common.ToolVersion;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.command.common.ToolVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

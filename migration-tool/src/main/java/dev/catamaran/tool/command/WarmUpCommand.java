@@ -1,5 +1,8 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.warmup.WarmUp;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-/** The command line: one class per verb. */
+/** The command line: the main class and its help. The verbs are in the sub-packages. */
 @NullMarked
 package dev.catamaran.tool.command;
 

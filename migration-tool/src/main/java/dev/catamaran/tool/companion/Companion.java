@@ -3,7 +3,7 @@ package dev.catamaran.tool.companion;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.registry.settings.NacosProperties;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.Gap;
 import dev.catamaran.tool.schema.NacosDatabase;

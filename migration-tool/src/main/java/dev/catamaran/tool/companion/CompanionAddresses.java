@@ -1,6 +1,6 @@
 package dev.catamaran.tool.companion;
 
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.catamaran.tool.companion;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
 import java.nio.file.Files;

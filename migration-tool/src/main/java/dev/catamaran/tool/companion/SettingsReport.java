@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.DurableFiles;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.derby;
 
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.NacosTables;
 import dev.catamaran.tool.schema.Schema;

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.derby;
 
 import dev.catamaran.tool.home.HomeCopy;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.Closeable;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.jraftdisk.RocksLibraries;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.jraftdisk.StoreReader;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

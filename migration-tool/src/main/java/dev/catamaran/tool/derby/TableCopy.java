@@ -3,7 +3,7 @@ package dev.catamaran.tool.derby;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.NacosTables;
 import dev.catamaran.tool.schema.Schema.Column;
 import java.nio.charset.Charset;

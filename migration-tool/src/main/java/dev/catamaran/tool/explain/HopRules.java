@@ -2,12 +2,12 @@ package dev.catamaran.tool.explain;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.Finding.Severity;
-import dev.catamaran.tool.path.PathPlanner;
-import dev.catamaran.tool.path.Situation;
-import dev.catamaran.tool.path.VersionRange;
-import dev.catamaran.tool.path.Way;
-import dev.catamaran.tool.path.Way.Kind;
-import dev.catamaran.tool.path.Way.Stop;
+import dev.catamaran.tool.plan.PathPlanner;
+import dev.catamaran.tool.plan.Situation;
+import dev.catamaran.tool.plan.VersionRange;
+import dev.catamaran.tool.plan.Way;
+import dev.catamaran.tool.plan.Way.Kind;
+import dev.catamaran.tool.plan.Way.Stop;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

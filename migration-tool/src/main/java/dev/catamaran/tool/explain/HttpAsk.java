@@ -1,8 +1,8 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.tool.explain.vitals.HttpLook;
 import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.RefusedException;
-import dev.catamaran.tool.vitals.HttpLook;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashSet;

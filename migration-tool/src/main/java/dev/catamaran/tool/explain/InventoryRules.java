@@ -1,7 +1,7 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.Finding.Severity;
-import dev.catamaran.tool.path.Situation.Storage;
+import dev.catamaran.tool.plan.Situation.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

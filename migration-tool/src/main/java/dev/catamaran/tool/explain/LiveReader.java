@@ -9,7 +9,7 @@ import dev.catamaran.tool.explain.LiveNode.SpokenReason;
 import dev.catamaran.tool.explain.LiveNode.Standing;
 import dev.catamaran.tool.explain.LiveNode.Upgrade;
 import dev.catamaran.tool.explain.NodeEvent.Member;
-import dev.catamaran.tool.path.Situation.Storage;
+import dev.catamaran.tool.plan.Situation.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.live.ClusterAccess;
-import dev.catamaran.tool.path.Situation.Storage;
+import dev.catamaran.tool.plan.Situation.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.explain;
 
-import dev.catamaran.tool.vitals.Vitals;
+import dev.catamaran.tool.explain.vitals.Vitals;
 import java.util.List;
 import java.util.Optional;
 

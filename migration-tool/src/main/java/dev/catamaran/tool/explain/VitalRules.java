@@ -1,11 +1,11 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.Finding.Severity;
-import dev.catamaran.tool.vitals.Counts;
-import dev.catamaran.tool.vitals.Vitals;
-import dev.catamaran.tool.vitals.Vitals.Door;
-import dev.catamaran.tool.vitals.Vitals.Port;
-import dev.catamaran.tool.vitals.Vitals.Role;
+import dev.catamaran.tool.explain.vitals.Counts;
+import dev.catamaran.tool.explain.vitals.Vitals;
+import dev.catamaran.tool.explain.vitals.Vitals.Door;
+import dev.catamaran.tool.explain.vitals.Vitals.Port;
+import dev.catamaran.tool.explain.vitals.Vitals.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

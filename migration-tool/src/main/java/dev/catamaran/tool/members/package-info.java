@@ -1,6 +1,6 @@
 /**
- * How to launch a Catamaran member. {@link dev.catamaran.tool.members.LaunchSpec} is part of the
- * public API of the test harness, so it stays outside {@code rehearse.members}.
+ * Catamaran members on this machine: their processes, ports and homes. {@link
+ * dev.catamaran.tool.members.LaunchSpec} is part of the public API of the test harness.
  */
 @NullMarked
 package dev.catamaran.tool.members;

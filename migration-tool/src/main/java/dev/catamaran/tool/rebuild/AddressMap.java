@@ -2,6 +2,8 @@ package dev.catamaran.tool.rebuild;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.jraftdisk.PeerMap;
+import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package dev.catamaran.tool.rebuild;
 
 import dev.catamaran.tool.jraftdisk.LogFacts;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

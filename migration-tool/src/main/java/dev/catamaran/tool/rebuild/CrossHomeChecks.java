@@ -3,6 +3,8 @@ package dev.catamaran.tool.rebuild;
 import dev.catamaran.tool.jraftdisk.Peer;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.jraftdisk.StoreFinding;
+import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.catamaran.tool.rebuild;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.model.Member;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -3,6 +3,7 @@ package dev.catamaran.tool.rebuild;
 import dev.catamaran.tool.jraftdisk.Configuration;
 import dev.catamaran.tool.jraftdisk.Peer;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Member;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

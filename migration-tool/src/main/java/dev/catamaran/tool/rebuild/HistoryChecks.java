@@ -4,6 +4,7 @@ import dev.catamaran.tool.jraftdisk.LogFacts;
 import dev.catamaran.tool.jraftdisk.LogFacts.BlockHash;
 import dev.catamaran.tool.jraftdisk.SnapshotFacts;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

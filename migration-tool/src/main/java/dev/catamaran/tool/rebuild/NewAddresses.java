@@ -1,5 +1,7 @@
 package dev.catamaran.tool.rebuild;
 
+import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.rebuild;
 
 import dev.catamaran.tool.home.TreeManifest;
+import dev.catamaran.tool.model.Member;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -2,6 +2,8 @@ package dev.catamaran.tool.rebuild;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

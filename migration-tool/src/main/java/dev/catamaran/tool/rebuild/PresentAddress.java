@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rebuild;
 
+import dev.catamaran.tool.model.Member;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rebuild;
 
+import dev.catamaran.tool.model.Member;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -3,6 +3,7 @@ package dev.catamaran.tool.rebuild;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.home.TreeManifest;
+import dev.catamaran.tool.model.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

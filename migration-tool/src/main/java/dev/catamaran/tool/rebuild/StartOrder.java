@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rebuild;
 
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

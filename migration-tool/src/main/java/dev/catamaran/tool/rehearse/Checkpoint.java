@@ -12,7 +12,7 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
-import dev.catamaran.tool.rehearse.members.ClusterStatus;
+import dev.catamaran.tool.live.admin.ClusterStatus;
 import dev.catamaran.tool.rehearse.report.BaselineFinding;
 import dev.catamaran.tool.rehearse.writers.RecordContents;
 import dev.catamaran.tool.rehearse.writers.SeenInstance;

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.rehearse;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.rehearse.members.ClusterStatus;
-import dev.catamaran.tool.rehearse.members.LocalCluster;
-import dev.catamaran.tool.rehearse.members.MemberApi;
-import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.live.admin.ClusterStatus;
+import dev.catamaran.tool.live.admin.MemberApi;
+import dev.catamaran.tool.members.LocalCluster;
+import dev.catamaran.tool.members.MemberProcess;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

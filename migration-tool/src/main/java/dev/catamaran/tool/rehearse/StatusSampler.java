@@ -1,6 +1,6 @@
 package dev.catamaran.tool.rehearse;
 
-import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.members.MemberProcess;
 import java.util.concurrent.locks.LockSupport;
 
 /**

@@ -3,7 +3,7 @@ package dev.catamaran.tool.schema;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.jdbc.MysqlUrl;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package dev.catamaran.tool.schema;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.util.List;
 

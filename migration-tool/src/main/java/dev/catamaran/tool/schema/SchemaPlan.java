@@ -1,7 +1,7 @@
 package dev.catamaran.tool.schema;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.Gap.Effect;
 import dev.catamaran.tool.schema.Schema.Table;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.home.DurableFiles;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;

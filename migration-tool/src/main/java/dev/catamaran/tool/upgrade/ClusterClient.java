@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.cluster.Order;
-import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.live.admin.Order;
+import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;

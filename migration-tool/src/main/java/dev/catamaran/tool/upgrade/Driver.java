@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
-import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.cluster.Order;
-import dev.catamaran.tool.cluster.OrderResult;
+import dev.catamaran.tool.live.admin.Order;
+import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;

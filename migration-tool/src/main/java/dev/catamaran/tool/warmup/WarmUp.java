@@ -3,11 +3,11 @@ package dev.catamaran.tool.warmup;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.live.admin.MemberApi;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.rehearse.members.LocalCluster;
-import dev.catamaran.tool.rehearse.members.MemberApi;
-import dev.catamaran.tool.rehearse.members.MemberProcess;
-import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.members.LocalCluster;
+import dev.catamaran.tool.members.MemberProcess;
+import dev.catamaran.tool.members.PortAllocator;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;

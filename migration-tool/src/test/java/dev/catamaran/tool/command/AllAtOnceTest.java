@@ -3,6 +3,7 @@ package dev.catamaran.tool.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.command.WrongInputTest.Answer;
+import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.home.HomeCopy;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.catamaran.tool.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.command.common.ExitCodes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;

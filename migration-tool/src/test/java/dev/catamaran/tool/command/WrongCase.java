@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command;
 
+import dev.catamaran.tool.command.common.ExitCodes;
 import java.util.List;
 
 /**

@@ -3,6 +3,7 @@ package dev.catamaran.tool.command;
 import static dev.catamaran.tool.command.WrongCase.failed;
 import static dev.catamaran.tool.command.WrongCase.refused;
 
+import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.jraftdisk.Family;
 import dev.catamaran.tool.jraftdisk.RocksDoor;

@@ -22,7 +22,7 @@ import picocli.CommandLine;
 /** Whatever is wrong is said, with where and what to do; nothing is written, no stack is shown. */
 @Tag("slow")
 @Tag("full")
-class WrongInputTest {
+public class WrongInputTest {
 
     private static final int AT_LEAST = 60;
 
@@ -36,9 +36,9 @@ class WrongInputTest {
     }
 
     /** How a verb ended. */
-    record Answer(int exit, String text) {}
+    public record Answer(int exit, String text) {}
 
-    static Answer run(List<String> args) {
+    public static Answer run(List<String> args) {
         StringWriter text = new StringWriter();
         CommandLine line = CatamaranTool.commandLine();
         line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));

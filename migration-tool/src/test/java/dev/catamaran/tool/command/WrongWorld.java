@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Three homes of a real cluster, with two groups each, to be spoilt in one way or another. */
-final class WrongWorld {
+public final class WrongWorld {
 
     static final String[] MAP = {
         "--map", "127.0.0.1:8848=10.9.0.1:8848",
@@ -33,7 +33,7 @@ final class WrongWorld {
     }
 
     /** The homes from which every case starts. */
-    static void template(Path folder) throws IOException {
+    public static void template(Path folder) throws IOException {
         for (Path home : TestHomes.cluster("2.4.1", folder)) {
             for (String group : LEFT_OUT) {
                 HomeCopy.remove(home.resolve("data/protocol/raft").resolve(group));
@@ -41,7 +41,7 @@ final class WrongWorld {
         }
     }
 
-    static WrongWorld copyOf(Path template, Path folder) throws IOException {
+    public static WrongWorld copyOf(Path template, Path folder) throws IOException {
         WrongWorld world = new WrongWorld(folder);
         for (int node = 1; node <= 3; node++) {
             world.copy(template.resolve("n" + node), "n" + node);
@@ -68,7 +68,7 @@ final class WrongWorld {
         return folder;
     }
 
-    Path home(int node) {
+    public Path home(int node) {
         return folder.resolve("n" + node);
     }
 
@@ -76,7 +76,7 @@ final class WrongWorld {
         return home(node).resolve("data/protocol/raft");
     }
 
-    Path group(int node) {
+    public Path group(int node) {
         return raft(node).resolve("naming_persistent_service_v2");
     }
 
@@ -97,12 +97,12 @@ final class WrongWorld {
     }
 
     /** {@code rebuild plan} of all three homes with the right map. */
-    List<String> plan() {
+    public List<String> plan() {
         return plan(MAP);
     }
 
     /** {@code rebuild plan} of all three homes with these options. */
-    List<String> plan(String... options) {
+    public List<String> plan(String... options) {
         return planOf(List.of(home(1), home(2), home(3)), options);
     }
 
@@ -140,13 +140,13 @@ final class WrongWorld {
         Files.writeString(file, text.replace(old, now), StandardCharsets.ISO_8859_1);
     }
 
-    void text(Path file, String text) throws IOException {
+    public void text(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text, StandardCharsets.UTF_8);
     }
 
     /** Another process holds this file locked until the case is over. */
-    void lockElsewhere(Path file) throws Exception {
+    public void lockElsewhere(Path file) throws Exception {
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -164,7 +164,7 @@ final class WrongWorld {
     }
 
     /** Mounts something until the case is over; false where that is not allowed. */
-    boolean mount(String... command) throws Exception {
+    public boolean mount(String... command) throws Exception {
         Path at = Path.of(command[command.length - 1]);
         boolean mounted = run(command) == 0;
         if (mounted) {
@@ -186,7 +186,7 @@ final class WrongWorld {
         }
     }
 
-    void close() throws Exception {
+    public void close() throws Exception {
         for (AutoCloseable one : toClose) {
             one.close();
         }

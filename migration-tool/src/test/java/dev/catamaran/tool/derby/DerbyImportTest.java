@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.tool.job.DatabaseServer;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.ReleasedSchemas;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaMigration;

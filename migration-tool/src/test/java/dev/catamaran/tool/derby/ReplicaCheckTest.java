@@ -3,7 +3,7 @@ package dev.catamaran.tool.derby;
 import static dev.catamaran.tool.jraftdisk.ConfigGroupFixture.withPublish;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

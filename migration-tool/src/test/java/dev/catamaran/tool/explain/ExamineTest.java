@@ -2,9 +2,9 @@ package dev.catamaran.tool.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.explain.vitals.FakeServer;
 import dev.catamaran.tool.live.ClusterAccess;
-import dev.catamaran.tool.path.VersionRange;
-import dev.catamaran.tool.vitals.FakeServer;
+import dev.catamaran.tool.plan.VersionRange;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

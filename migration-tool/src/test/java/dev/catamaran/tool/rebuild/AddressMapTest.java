@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.jraftdisk.Peer;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

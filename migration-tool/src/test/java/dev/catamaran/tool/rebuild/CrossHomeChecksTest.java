@@ -8,6 +8,7 @@ import dev.catamaran.tool.jraftdisk.Configuration;
 import dev.catamaran.tool.jraftdisk.LogFacts;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.jraftdisk.StoreFinding;
+import dev.catamaran.tool.model.Finding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

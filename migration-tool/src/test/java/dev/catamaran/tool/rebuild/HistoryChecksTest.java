@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.jraftdisk.Configuration;
 import dev.catamaran.tool.jraftdisk.LogFacts;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.Logs.Entry;
 import java.util.ArrayList;
 import java.util.List;

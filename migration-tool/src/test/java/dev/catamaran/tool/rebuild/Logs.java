@@ -5,6 +5,8 @@ import dev.catamaran.tool.jraftdisk.LogFacts;
 import dev.catamaran.tool.jraftdisk.Peer;
 import dev.catamaran.tool.jraftdisk.SnapshotFacts;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.catamaran.tool.rebuild;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.model.Member;
 import java.util.Arrays;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -2,6 +2,8 @@ package dev.catamaran.tool.rebuild;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.model.ClusterConf;
+import dev.catamaran.tool.model.Member;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -28,7 +30,7 @@ class SmallFormsTest {
     void aListKeepsItsCommentsSettingsAndStrangers() {
         String list = "#list\n10.0.0.1\n  10.0.0.2:8848?weight=2 # two\n\n10.0.0.7:8848\n";
 
-        assertThat(ClusterConf.renamed(list, map(), Optional.empty()))
+        assertThat(ClusterConf.renamed(list, map()::image, Optional.empty()))
                 .isEqualTo("#list\n10.0.0.2\n  10.0.0.9:9848?weight=2 # two\n\n10.0.0.7:8848\n");
     }
 
@@ -39,10 +41,12 @@ class SmallFormsTest {
 
         assertThat(ClusterConf.members(list))
                 .containsExactly(member("10.0.0.1"), member("10.0.0.2"), member("10.0.0.7"));
-        assertThat(ClusterConf.renamed(list, map(), Optional.empty()))
+        assertThat(ClusterConf.renamed(list, map()::image, Optional.empty()))
                 .isEqualTo("\uFEFF10.0.0.2:8848, 10.0.0.9:9848 # both\r\n10.0.0.7:8848\r\n");
         SortedSet<Member> only = new TreeSet<>(List.of(member("10.0.0.2"), member("x:8848")));
-        assertThat(ClusterConf.renamed("10.0.0.1,10.0.0.2,10.0.0.7\n", map(), Optional.of(only)))
+        assertThat(
+                        ClusterConf.renamed(
+                                "10.0.0.1,10.0.0.2,10.0.0.7\n", map()::image, Optional.of(only)))
                 .isEqualTo("10.0.0.2\nx:8848\n");
     }
 
@@ -50,7 +54,7 @@ class SmallFormsTest {
     void withAChangeOfVotersTheListHoldsExactlyThem() {
         SortedSet<Member> only = new TreeSet<>(List.of(member("10.0.0.2"), member("x:8848")));
 
-        assertThat(ClusterConf.renamed("#l\n10.0.0.1\n10.0.0.2\n", map(), Optional.of(only)))
+        assertThat(ClusterConf.renamed("#l\n10.0.0.1\n10.0.0.2\n", map()::image, Optional.of(only)))
                 .isEqualTo("#l\n10.0.0.2\nx:8848\n");
     }
 
@@ -91,7 +95,7 @@ class SmallFormsTest {
                 AddressMap.parse(List.of("[fd00::1]=[fd01::1]", "[fd00::2]:8849=10.0.0.2\u200B"))
                         .map();
 
-        assertThat(ClusterConf.renamed(list, map, Optional.empty()))
+        assertThat(ClusterConf.renamed(list, map::image, Optional.empty()))
                 .startsWith("[fd01::1]\u00A0\n\u300010.0.0.2:8848\n");
         assertThat(ClusterConf.unreadable(list))
                 .containsExactly("fd00::3", "10.0.0.1<U+00A0>:8848");

@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.file.Example;

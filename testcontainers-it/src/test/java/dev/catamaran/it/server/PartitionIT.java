@@ -9,7 +9,7 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.writers.Writers;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.rebuild.disk;
 
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.AddressMap;
-import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.GroupTask;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

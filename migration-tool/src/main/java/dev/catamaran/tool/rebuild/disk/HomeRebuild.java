@@ -6,8 +6,8 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.AddressMap;
-import dev.catamaran.tool.rebuild.Finding;
 import dev.catamaran.tool.rebuild.GroupMark;
 import dev.catamaran.tool.rebuild.GroupTask;
 import dev.catamaran.tool.rebuild.RebuildPlan;
@@ -162,7 +162,7 @@ final class HomeRebuild {
         return target.tasks().stream().map(GroupTask::group).toList();
     }
 
-    private Optional<SortedSet<dev.catamaran.tool.rebuild.Member>> only() {
+    private Optional<SortedSet<dev.catamaran.tool.model.Member>> only() {
         return plan.members().isEmpty() ? Optional.empty() : Optional.of(plan.members());
     }
 

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeLayout;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.rebuild.AddressMap;
-import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.rebuild.OwnFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.catamaran.tool.rebuild.disk;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.GroupMark;
 import dev.catamaran.tool.rebuild.GroupTask;
 import dev.catamaran.tool.rebuild.HomeFacts;

@@ -2,8 +2,8 @@ package dev.catamaran.tool.rebuild.disk;
 
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.Continuation;
-import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.catamaran.tool.rebuild.disk;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.home.HomeLayout;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.GroupMark;
 import dev.catamaran.tool.rebuild.RebuildPlan;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.catamaran.tool.rebuild.disk;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.HomeLayout;
+import dev.catamaran.tool.model.ClusterConf;
+import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.rebuild.AddressMap;
-import dev.catamaran.tool.rebuild.ClusterConf;
-import dev.catamaran.tool.rebuild.Finding;
-import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.rebuild.OwnFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ final class SmallFiles {
     static Found in(HomeLayout layout, AddressMap map, Optional<SortedSet<Member>> only)
             throws IOException {
         SmallFiles files = new SmallFiles(layout, map);
-        files.add(layout.clusterConf(), text -> ClusterConf.renamed(text, map, only));
+        files.add(layout.clusterConf(), text -> ClusterConf.renamed(text, map::image, only));
         files.warnOfUnreadableMembers(layout.clusterConf());
         files.add(
                 layout.own().resolve("home.json"),

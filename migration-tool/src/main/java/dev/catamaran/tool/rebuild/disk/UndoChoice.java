@@ -1,7 +1,7 @@
 package dev.catamaran.tool.rebuild.disk;
 
 import dev.catamaran.tool.home.HomeLayout;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.util.Optional;
 

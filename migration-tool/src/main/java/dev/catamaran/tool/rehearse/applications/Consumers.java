@@ -1,6 +1,6 @@
 package dev.catamaran.tool.rehearse.applications;
 
-import dev.catamaran.tool.rehearse.members.MemberApi;
+import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

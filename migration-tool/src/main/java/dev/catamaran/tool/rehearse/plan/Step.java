@@ -3,7 +3,7 @@ package dev.catamaran.tool.rehearse.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.rehearse.members.MemberProcess;
+import dev.catamaran.tool.members.MemberProcess;
 import java.io.IOException;
 
 /** One step of a rehearsal. */

@@ -4,7 +4,7 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.companion.Companion;
 import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaMigration;

@@ -7,7 +7,7 @@ import dev.catamaran.tool.job.JournalPlace;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.members.LaunchSpec;
-import dev.catamaran.tool.rehearse.members.PortAllocator;
+import dev.catamaran.tool.members.PortAllocator;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;

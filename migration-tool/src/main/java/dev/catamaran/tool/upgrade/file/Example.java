@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.file;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.file;
 
 import dev.catamaran.registry.settings.SavedText;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.Times;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

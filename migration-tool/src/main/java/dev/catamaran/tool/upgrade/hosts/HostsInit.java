@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;

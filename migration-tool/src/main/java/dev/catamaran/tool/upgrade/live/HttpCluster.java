@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.cluster.AdminClient;
-import dev.catamaran.tool.cluster.Order;
-import dev.catamaran.tool.cluster.OrderResult;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.live.admin.AdminClient;
+import dev.catamaran.tool.live.admin.Order;
+import dev.catamaran.tool.live.admin.OrderResult;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;

@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.cluster.AdminClient;
-import dev.catamaran.tool.cluster.MemberStatus;
 import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.live.admin.AdminClient;
+import dev.catamaran.tool.live.admin.MemberStatus;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
 import dev.catamaran.tool.upgrade.plan.Software;

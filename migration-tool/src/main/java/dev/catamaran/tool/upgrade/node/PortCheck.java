@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.node;
 
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.failsafe.Failsafe;
 import dev.failsafe.RetryPolicy;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;

@@ -6,7 +6,7 @@ import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;

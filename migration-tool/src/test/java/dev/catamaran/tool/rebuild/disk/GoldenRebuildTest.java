@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.jraftdisk.StoreVerifier;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.rebuild.AddressMap;
 import dev.catamaran.tool.rebuild.HomeFacts;
-import dev.catamaran.tool.rebuild.Member;
 import dev.catamaran.tool.rebuild.Planner;
 import dev.catamaran.tool.rebuild.RebuildMode;
 import dev.catamaran.tool.rebuild.RebuildPlan;

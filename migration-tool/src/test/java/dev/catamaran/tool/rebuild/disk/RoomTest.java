@@ -3,7 +3,7 @@ package dev.catamaran.tool.rebuild.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.home.HomeLayout;
-import dev.catamaran.tool.rebuild.Finding;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

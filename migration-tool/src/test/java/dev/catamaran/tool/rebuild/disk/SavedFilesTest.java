@@ -3,8 +3,8 @@ package dev.catamaran.tool.rebuild.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.home.HomeLayout;
+import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.AddressMap;
-import dev.catamaran.tool.rebuild.Finding;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

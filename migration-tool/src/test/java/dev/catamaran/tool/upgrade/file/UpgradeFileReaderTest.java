@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;

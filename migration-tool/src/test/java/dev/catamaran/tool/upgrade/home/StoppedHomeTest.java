@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.SampleHome;
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

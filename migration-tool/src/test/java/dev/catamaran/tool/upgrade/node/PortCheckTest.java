@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.rebuild.Member;
+import dev.catamaran.tool.model.Member;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;

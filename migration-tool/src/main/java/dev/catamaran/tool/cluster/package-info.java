@@ -1,5 +1,0 @@
-/** Reads the status of Catamaran members and sends them orders, through their admin API. */
-@NullMarked
-package dev.catamaran.tool.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package dev.catamaran.tool.command.home;
+
+import dev.catamaran.tool.command.common.ToolVersion;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The verbs for the config database. */
+@Command(
+        name = "schema",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = {
+            "Checks, extends and dumps the Nacos config database, and fills it from"
+                    + " embedded Derby.",
+            "",
+            "Changes only add or widen, so old and new servers can write at once."
+        },
+        synopsisSubcommandLabel = "VERB",
+        subcommands = {
+            SchemaCheckCommand.class,
+            SchemaPlanCommand.class,
+            SchemaApplyCommand.class,
+            SchemaDumpCommand.class,
+            ImportDerbyCommand.class
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  catamaran schema check --home /home/nacos",
+            "  catamaran schema apply --home /home/nacos --to 2.5.1",
+            "",
+            "Exit codes: 0 done, 1 failed or the schema does not fit, 2 wrong usage,",
+            "3 refused (nothing was changed)."
+        })
+public final class SchemaCommand implements Runnable {
+
+    @Spec private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "Missing verb");
+    }
+}

@@ -1,0 +1,58 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.ToolVersion;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.UpgradeCheck;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Finds what would stop an upgrade, before it begins. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = {
+            "Finds everything that would stop the upgrade, each with its remedy.",
+            "",
+            "It checks the cluster and, on each host, rights, Java, disk, memory, ports, the"
+                + " running server's settings and the database. For that it copies Catamaran and"
+                + " Nacos 2.x there. No server is changed. Every upgrade begins with the same"
+                + " check."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  catamaran upgrade check upgrade.yaml",
+            "",
+            "Exit codes: 0 nothing found, 1 failed, 2 wrong usage or a wrong file, 3 findings."
+        })
+final class UpgradeCheckCommand implements Callable<Integer> {
+
+    @Spec private CommandSpec spec;
+
+    @Mixin private UpgradeOptions options;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try (UpgradeOptions.Session session = options.open(spec)) {
+            List<Finding> programs = session.missingPrograms();
+            UpgradeCheck check =
+                    new UpgradeCheck(
+                            session.observer(),
+                            programs.isEmpty()
+                                    ? session.platformForCheck()
+                                    : (name, address) -> {});
+            return session.printer()
+                    .check(CheckResult.of(programs).and(check.run(options.accepted())));
+        } catch (StepFailedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}

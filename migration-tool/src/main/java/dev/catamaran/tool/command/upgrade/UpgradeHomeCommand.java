@@ -1,0 +1,145 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.command.common.ToolVersion;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.home.HomeRefusal;
+import dev.catamaran.tool.upgrade.home.StoppedHome;
+import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The part of an upgrade that runs on a node. */
+@Command(
+        name = "home",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = {
+            "Makes the home of a stopped server ready for the next one.",
+            "",
+            "The commands of an upgrade file run this on a node, as the server's user. Each action"
+                    + " can be repeated, and deletes nothing.",
+            "",
+            "for-catamaran     moves the data of Nacos 1.3.1 or 1.3.2 aside",
+            "for-nacos2        configures Nacos 2.x and gives it the member's data",
+            "back-from-nacos2  gives the data of a stopped Nacos 2.x back",
+            "for-nacos1        moves Catamaran's state and the raft logs aside",
+            "pack              writes the 1.x records to standard output",
+            "unpack            replaces them with those from standard input"
+        },
+        footer = {
+            "",
+            "Example:",
+            "  catamaran upgrade home for-nacos2 /opt/nacos --nacos /opt/nacos2 \\",
+            "      --address 10.0.0.1:8848",
+            "",
+            "Exit codes: 0 done, 1 failed, 2 wrong usage, 3 refused (nothing changed)."
+        })
+final class UpgradeHomeCommand implements Callable<Integer> {
+
+    private static final List<String> ACTIONS =
+            List.of(
+                    "for-catamaran",
+                    "for-nacos2",
+                    "back-from-nacos2",
+                    "for-nacos1",
+                    "pack",
+                    "unpack");
+
+    /** For the shell's completion. */
+    static final class Actions implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ACTIONS.iterator();
+        }
+    }
+
+    @Spec private CommandSpec spec;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            completionCandidates = Actions.class,
+            description = "One of those above.")
+    private String action = "";
+
+    @Parameters(index = "1", paramLabel = "HOME", description = "The folder with conf and data.")
+    private Path home = Path.of("");
+
+    @Option(
+            names = "--nacos",
+            paramLabel = "DIR",
+            description = "With for-nacos2 and back-from-nacos2: the unpacked Nacos 2.3 to 2.5.")
+    private @Nullable Path nacos;
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST:PORT",
+            description = "With for-nacos2: this node's address in the member list.")
+    private String address = "";
+
+    @Option(names = "--json", description = "Print the outcome as JSON; not with pack.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws IOException {
+        if (!ACTIONS.contains(action)) {
+            throw wrong(
+                    "there is no action "
+                            + action
+                            + "; write one of "
+                            + String.join(", ", ACTIONS));
+        }
+        try {
+            if (action.equals("pack")) {
+                // not System.out, which hides a failed write
+                StoppedHome.at(home)
+                        .pack(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
+                return ExitCodes.DONE;
+            }
+            return new Replies(spec, json).done(change().lines().toList(), List.of());
+        } catch (HomeRefusal refusal) {
+            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+        }
+    }
+
+    private String change() throws IOException, HomeRefusal {
+        if (action.equals("for-nacos2")) {
+            if (nacos == null || Member.parse(address).isEmpty()) {
+                throw wrong("for-nacos2 needs --nacos DIR and --address HOST:PORT");
+            }
+            return StoppedHome.at(home)
+                    .forNacos2(nacos, Member.parse(address).orElseThrow(), System.getenv());
+        }
+        if (action.equals("back-from-nacos2")) {
+            if (nacos == null) {
+                throw wrong("back-from-nacos2 needs --nacos DIR");
+            }
+            return StoppedHome.at(home).backFromNacos2(nacos);
+        }
+        StoppedHome stopped = StoppedHome.at(home);
+        return switch (action) {
+            case "for-catamaran" -> stopped.forCatamaran();
+            case "for-nacos1" -> stopped.forNacos1();
+            default -> stopped.unpack(System.in);
+        };
+    }
+
+    private ParameterException wrong(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

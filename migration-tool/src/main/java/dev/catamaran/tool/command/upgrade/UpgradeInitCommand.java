@@ -1,0 +1,182 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.AdminLogin;
+import dev.catamaran.tool.command.common.MemberOptions;
+import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.command.common.ToolVersion;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.LiveServer;
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.hosts.HostsInit;
+import dev.catamaran.tool.upgrade.live.HttpCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Writes an upgrade file for a running cluster. */
+@Command(
+        name = "init",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = {
+            "Writes the upgrade file for a running cluster, which is only read.",
+            "",
+            "With --ssh it finds each server's home, user, Java and unit, and the file needs no"
+                    + " commands. Without it, the file has example commands that you adapt."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
+            "      --nacos2 nacos-server-2.5.1.tar.gz",
+            "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
+            "",
+            "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
+        })
+final class UpgradeInitCommand implements Callable<Integer> {
+
+    @Spec private CommandSpec spec;
+
+    @Option(
+            names = "--member",
+            required = true,
+            paramLabel = "ADDRESS",
+            description = "Any server of the cluster, as HOST:PORT or a URL.")
+    private String member = "";
+
+    @Option(
+            names = "--for",
+            paramLabel = "KIND",
+            description = "Example commands for systemd (over ssh; default), compose or kubectl.")
+    private @Nullable Example example;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "USER",
+            description =
+                    "Reach the hosts as this user: root, one with sudo, or the one that runs a"
+                            + " Nacos without a unit.")
+    private @Nullable String ssh;
+
+    @Option(
+            names = "--nacos2",
+            paramLabel = "ARCHIVE",
+            description = "With --ssh: the .tar.gz of Nacos 2.3 to 2.5, on this machine.")
+    private @Nullable Path nacos2;
+
+    @Option(
+            names = "--ssh-config",
+            paramLabel = "FILE",
+            description = "With --ssh: a file for ssh -F, for keys, ports and jump hosts.")
+    private @Nullable Path sshConfig;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "The file to write, which must not exist; default upgrade.yaml.")
+    private Path out = Path.of("upgrade.yaml");
+
+    @Option(names = "--json", description = "Print the outcome as JSON.")
+    private boolean json;
+
+    @Mixin private AdminLogin login;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if ((ssh == null) != (nacos2 == null)
+                || (ssh == null ? sshConfig != null : example != null)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Give --ssh USER and --nacos2 ARCHIVE together, or else --for KIND");
+        }
+        if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--ssh takes a user's name alone; the hosts come from the member list");
+        }
+        ServerAddress address = MemberOptions.address(member, spec);
+        if (Files.exists(out)) {
+            return Refusals.print(out + " exists. Name another file with --out.", spec);
+        }
+        Credentials credentials = login.credentials(spec);
+        String contextPath;
+        List<Member> members = new ArrayList<>();
+        try (LiveServer server = new LiveServer(address, credentials)) {
+            contextPath = server.locate().context();
+            try (HttpCluster cluster = new HttpCluster(contextPath, credentials, "")) {
+                for (String listed : cluster.members(URI.create(address.root()).getAuthority())) {
+                    // these addresses become arguments of commands, so nothing else is taken
+                    Optional<Member> parsed =
+                            Member.parse(listed).filter(one -> one.host().matches("[\\w\\[].*"));
+                    if (parsed.isEmpty()) {
+                        return Refusals.print(
+                                "the member list has an entry that is not HOST:PORT. Correct"
+                                        + " cluster.conf first.",
+                                spec);
+                    }
+                    members.add(parsed.get());
+                }
+            }
+        } catch (IOException e) {
+            if (e instanceof RefusedException || e.getCause() instanceof RefusedException) {
+                return Refusals.print(e.getMessage() + ".", spec);
+            }
+            throw new IOException(
+                    "the member list cannot be read: %s. Name a running Nacos 1.3 or later"
+                            .formatted(e.getMessage()),
+                    e);
+        }
+        if (members.size() < 3) {
+            return Refusals.print(
+                    ("the cluster has %d of the three servers that it needs to go on while one is"
+                                    + " replaced. See catamaran plan for other ways.")
+                            .formatted(members.size()),
+                    spec);
+        }
+        String text;
+        try {
+            text =
+                    ssh != null && nacos2 != null
+                            ? new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2)
+                                    .text(members, contextPath)
+                            : Objects.requireNonNullElse(example, Example.SYSTEMD)
+                                    .text(members, contextPath);
+        } catch (StepFailedException refusal) {
+            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+        }
+        Files.writeString(out, text, StandardOpenOption.CREATE_NEW);
+        return new Replies(spec, json)
+                .done(
+                        List.of(
+                                "Wrote %s with %d nodes. %s, then run:"
+                                        .formatted(
+                                                out,
+                                                members.size(),
+                                                ssh == null ? "Adapt its commands" : "Read it"),
+                                "  catamaran upgrade check " + out),
+                        List.of(),
+                        Map.of(
+                                "file", out.toString(),
+                                "nodes", members.stream().map(Member::toString).toList()));
+    }
+}

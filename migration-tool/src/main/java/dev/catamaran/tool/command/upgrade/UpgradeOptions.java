@@ -1,0 +1,122 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.AdminLogin;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.hosts.HostsPlatform;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.HttpCluster;
+import dev.catamaran.tool.upgrade.live.ProcessRunner;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** The options of every verb that takes an upgrade file. */
+final class UpgradeOptions {
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The upgrade file.")
+    private @Nullable Path source;
+
+    @Option(
+            names = "--accept",
+            paramLabel = "KEY",
+            description =
+                    "Accept that this setting is dropped, or this behaviour changes; may be"
+                            + " repeated.")
+    private List<String> accepted = new ArrayList<>();
+
+    @Option(names = "--json", description = "Print the outcome as JSON.")
+    private boolean json;
+
+    @Mixin private AdminLogin login;
+
+    /** An upgrade file with the connections to its cluster. */
+    record Session(
+            Path source,
+            UpgradeFile file,
+            Credentials admin,
+            HttpCluster cluster,
+            UpgradePrinter printer)
+            implements AutoCloseable {
+
+        Path directory() {
+            return source.toAbsolutePath().resolveSibling(".").normalize();
+        }
+
+        Observer observer() {
+            return new Observer(file, cluster, Ticker.SYSTEM, printer::progress);
+        }
+
+        /** The file's platform, with the output of its commands in a job's folder. */
+        Platform platform(Path folder) {
+            return file.hosts().isPresent()
+                    ? new HostsPlatform(
+                            file,
+                            new CommandProcess(directory(), folder, file.times().command()),
+                            admin,
+                            printer::progress)
+                    : new ProcessRunner(file, directory(), folder);
+        }
+
+        /** The platform before a job exists; a check keeps no output. */
+        Platform platformForCheck() {
+            return platform(directory());
+        }
+
+        List<Finding> missingPrograms() {
+            return ProcessRunner.missingPrograms(file, directory()).stream()
+                    .map(
+                            program ->
+                                    new Finding(
+                                            "",
+                                            "program-missing",
+                                            program + " is not on this machine",
+                                            "install it, or correct the first argument of the"
+                                                    + " command"))
+                    .toList();
+        }
+
+        @Override
+        public void close() {
+            cluster.close();
+        }
+    }
+
+    Session open(CommandSpec verb) throws IOException {
+        if (source == null) {
+            throw new ParameterException(
+                    verb.commandLine(), "Name the upgrade file; catamaran upgrade init writes one");
+        }
+        UpgradeFile file;
+        try {
+            file = UpgradeFileReader.read(source);
+        } catch (InvalidFileException e) {
+            throw new ParameterException(verb.commandLine(), String.valueOf(e.getMessage()));
+        }
+        Credentials admin = login.credentials(verb);
+        return new Session(
+                source,
+                file,
+                admin,
+                new HttpCluster(file.contextPath(), admin, login.token(verb)),
+                new UpgradePrinter(verb, json));
+    }
+
+    Set<String> accepted() {
+        return Set.copyOf(accepted);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.upgrade.Driver.Outcome;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.UpgradeJob;
+import dev.catamaran.tool.upgrade.live.UpgradeReport;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What a run of the upgrade driver prints. */
+record UpgradePrinter(CommandSpec verb, boolean json) {
+
+    /** Neither done nor failed: the job waits in JRAFT for a person. */
+    private static final int UNCONFIRMED = 5;
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    /** The fields of {@code --json} after a run. */
+    record Answer(
+            Outcome outcome,
+            String message,
+            String job,
+            @Nullable String report,
+            List<JobProgress.StepResult> done,
+            List<String> remaining,
+            List<String> harm) {}
+
+    /** A step of a dry run, with its commands as they are for the first node. */
+    record PlannedStep(String step, String title, List<PlannedCommand> commands) {}
+
+    record PlannedCommand(String name, List<String> arguments) {}
+
+    void progress(String line) {
+        PrintWriter err = verb.commandLine().getErr();
+        err.println(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+        err.flush();
+    }
+
+    int refusal(String why) {
+        if (json) {
+            print(Map.of("outcome", Outcome.REFUSED, "message", why), List.of());
+        }
+        return Refusals.print(why, verb);
+    }
+
+    int check(CheckResult result) {
+        List<String> lines = new ArrayList<>();
+        result.notes().forEach(note -> lines.add("note: " + note));
+        result.findings().forEach(finding -> lines.add(finding.text()));
+        int found = result.findings().size();
+        lines.add(
+                found == 0
+                        ? "Nothing stands in the way of the upgrade."
+                        : "Findings: " + found + ". No server was changed.");
+        print(result, lines);
+        return found == 0 ? ExitCodes.DONE : ExitCodes.REFUSED;
+    }
+
+    int plan(UpgradeFile file, List<Step> steps) {
+        List<PlannedStep> planned = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        for (Step step : steps) {
+            List<PlannedCommand> commands = commands(file, step);
+            planned.add(new PlannedStep(step.name(), step.title(), commands));
+            lines.add("%-18s %s".formatted(step.name(), step.title()));
+            if (planned.size() == 1 || step.kind() != steps.get(planned.size() - 2).kind()) {
+                for (PlannedCommand command : commands) {
+                    lines.add(
+                            "    %-18s %s"
+                                    .formatted(
+                                            command.name(),
+                                            JsonMapper.shared()
+                                                    .writeValueAsString(command.arguments())));
+                }
+            }
+        }
+        lines.add("");
+        if (file.hosts().isEmpty()) {
+            lines.add(
+                    "Commands are shown for %s; only check-node was run."
+                            .formatted(file.addresses().get(0)));
+        }
+        lines.add("This was a dry run: no server was changed.");
+        print(Map.of("outcome", "PLANNED", "steps", planned), lines);
+        return ExitCodes.DONE;
+    }
+
+    private static List<PlannedCommand> commands(UpgradeFile file, Step step) {
+        boolean ofCompanion =
+                step.kind() == Step.Kind.COMPANION || step.kind() == Step.Kind.STOP_COMPANION;
+        String address =
+                file.companion().filter(node -> ofCompanion).orElse(file.nodes().get(0)).address();
+        List<PlannedCommand> commands = new ArrayList<>();
+        for (CommandName name : step.commands()) {
+            file.arguments(name, address)
+                    .forEach(arguments -> commands.add(new PlannedCommand(name.key(), arguments)));
+        }
+        return commands;
+    }
+
+    /**
+     * Prints how a run ended, and returns the exit code.
+     *
+     * @param again the arguments with which the job is found again; empty if it cannot be resumed
+     */
+    int ending(UpgradeJob.Ending ending, String again) {
+        Outcome outcome = ending.result().outcome();
+        JobProgress progress = ending.result().progress();
+        List<String> lines = new ArrayList<>(List.of(UpgradeReport.headline(ending.result())));
+        if (!ending.result().message().isEmpty()) {
+            lines.add(ending.result().message());
+        }
+        if (!ending.harm().isEmpty() && ending.result().message().isEmpty()) {
+            lines.add("There was harm on the way: " + ending.harm().get(0));
+        }
+        if (!again.isEmpty() && progress.current().isPresent() && outcome != Outcome.REFUSED) {
+            lines.add(
+                    "Go on:     catamaran upgrade "
+                            + (progress.rollback() ? "rollback " : "")
+                            + again
+                            + (outcome == Outcome.UNCONFIRMED ? " --yes" : ""));
+            if (!progress.rollback()
+                    && progress.remaining().contains(Step.of(Step.Kind.FINALIZED))) {
+                lines.add("Roll back: catamaran upgrade rollback " + again);
+            }
+        }
+        ending.report().ifPresent(page -> lines.add("Report:    " + page));
+        print(
+                new Answer(
+                        outcome,
+                        ending.result().message(),
+                        ending.job(),
+                        ending.report().map(Path::toString).orElse(null),
+                        progress.done(),
+                        progress.remaining().stream().map(Step::name).toList(),
+                        ending.harm()),
+                lines);
+        return switch (outcome) {
+            case UPGRADED, ROLLED_BACK, PAUSED -> ExitCodes.DONE;
+            case UNCONFIRMED -> UNCONFIRMED;
+            case REFUSED -> ExitCodes.REFUSED;
+            case FAILED, INTERRUPTED, UNDONE -> ExitCodes.FAILED;
+        };
+    }
+
+    private void print(Object answer, List<String> lines) {
+        PrintWriter out = verb.commandLine().getOut();
+        if (json) {
+            out.println(JsonMapper.shared().writeValueAsString(answer));
+        } else {
+            lines.forEach(out::println);
+        }
+        out.flush();
+    }
+}

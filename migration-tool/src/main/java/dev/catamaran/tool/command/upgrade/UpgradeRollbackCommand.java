@@ -1,0 +1,40 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.ToolVersion;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Returns a cluster to Nacos 1.x. */
+@Command(
+        name = "rollback",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = {
+            "Returns a cluster to Nacos 1.x from any step before FINALIZED.",
+            "",
+            "While a Nacos 1.x server remains, members go back one at a time. After that all"
+                    + " servers restart together, and the registry is down meanwhile."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  catamaran upgrade rollback upgrade.yaml",
+            "",
+            "Exit codes: 0 done, 1 a step failed, 2 wrong usage or a wrong file,",
+            "3 refused (no server changed)."
+        })
+final class UpgradeRollbackCommand implements Callable<Integer> {
+
+    @Spec private CommandSpec spec;
+
+    @Mixin private UpgradeRun run;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        return run.drive(spec, true);
+    }
+}

@@ -1,0 +1,201 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.JournalOptions;
+import dev.catamaran.tool.command.common.OrderlyExit;
+import dev.catamaran.tool.command.common.ToolVersion;
+import dev.catamaran.tool.job.Job;
+import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.job.JournalException;
+import dev.catamaran.tool.job.NoJournalException;
+import dev.catamaran.tool.job.Worker;
+import dev.catamaran.tool.live.admin.OrderResult;
+import dev.catamaran.tool.live.admin.StatusText;
+import dev.catamaran.tool.upgrade.Driver;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.live.UpgradeJob;
+import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The options of upgrade and upgrade rollback, and the run that they describe. */
+final class UpgradeRun {
+
+    @Mixin private UpgradeOptions common;
+
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Run upgrade check, and print the steps, with your commands if the file has"
+                            + " any.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--until",
+            paramLabel = "STEP",
+            description = "Pause after this step, such as catamaran-1, catamaran or soak.")
+    private @Nullable String until;
+
+    @Option(names = "--yes", description = "Go on to FINALIZED without asking.")
+    private boolean yes;
+
+    @Option(
+            names = "--accept-missing",
+            description = "Let the next gate pass however many instances have ended.")
+    private boolean acceptMissing;
+
+    @Option(
+            names = "--take-over",
+            description = "Abandon any other job of this cluster, and plan from its present state.")
+    private boolean takeOver;
+
+    @Option(
+            names = "--work-dir",
+            paramLabel = "DIR",
+            description =
+                    "Where a new job keeps its export, logs and report; default: upgrade-jobs"
+                            + " beside FILE.")
+    private @Nullable Path workDir;
+
+    @Mixin private JournalOptions journals;
+
+    int drive(CommandSpec verb, boolean rollback) throws IOException, InterruptedException {
+        try (UpgradeOptions.Session session = common.open(verb)) {
+            return drive(session, verb, rollback);
+        }
+    }
+
+    private int drive(UpgradeOptions.Session session, CommandSpec verb, boolean rollback)
+            throws IOException, InterruptedException {
+        Path folders = workDir == null ? session.directory().resolve("upgrade-jobs") : workDir;
+        UpgradePrinter printer = session.printer();
+        try {
+            if (!session.missingPrograms().isEmpty()) {
+                throw StepFailedException.of(
+                        "the driver cannot run here", session.missingPrograms());
+            }
+            UpgradeJob job =
+                    new UpgradeJob(
+                            session.observer(),
+                            session.source(),
+                            folders,
+                            new ToolVersion().getVersion()[0]);
+            Optional<Job> unfinished = unfinished(job);
+            JobProgress progress =
+                    job.admit(
+                            unfinished,
+                            rollback,
+                            takeOver,
+                            session.platformForCheck(),
+                            common.accepted());
+            List<Step> steps = steps(progress, verb);
+            if (dryRun) {
+                return printer.plan(session.file(), steps);
+            }
+            if (unfinished.isEmpty() || takeOver) {
+                requireWritable(folders);
+            }
+            try (Journal journal = journals.open(System.getenv());
+                    OrderlyExit exit = new OrderlyExit()) {
+                exit.watch();
+                return printer.ending(
+                        job.run(journal, unfinished, progress, session::platform, options(printer)),
+                        session.source()
+                                + journals.again()
+                                + common.accepted().stream()
+                                        .sorted()
+                                        .map(key -> " --accept " + key)
+                                        .collect(Collectors.joining()));
+            }
+        } catch (StepFailedException refusal) {
+            return printer.refusal(String.valueOf(refusal.getMessage()));
+        }
+    }
+
+    private static void requireWritable(Path folders) throws StepFailedException {
+        Path existing = folders.toAbsolutePath();
+        while (existing != null && !Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        if (existing == null || !Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            throw new StepFailedException(
+                    folders + " cannot be written. Name another folder with --work-dir");
+        }
+    }
+
+    /** Makes no journal, so that a dry run or a refusal leaves nothing behind. */
+    private Optional<Job> unfinished(UpgradeJob job) throws IOException, StepFailedException {
+        try (Journal journal = journals.openExisting(System.getenv())) {
+            return job.unfinished(journal);
+        } catch (NoJournalException none) {
+            return Optional.empty();
+        } catch (JournalException broken) {
+            throw new StepFailedException(String.valueOf(broken.getMessage()));
+        }
+    }
+
+    /** The steps that this run would take. */
+    private List<Step> steps(JobProgress progress, CommandSpec verb) {
+        if (until == null) {
+            return progress.remaining();
+        }
+        List<String> names = progress.steps().stream().map(Step::name).toList();
+        int last =
+                Planner.position(progress.steps(), until)
+                        .orElseThrow(
+                                () ->
+                                        new ParameterException(
+                                                verb.commandLine(),
+                                                "--until %s is not a step of this run: %s"
+                                                        .formatted(
+                                                                until, String.join(", ", names))));
+        return progress.remaining().subList(0, Math.max(0, last + 1 - progress.done().size()));
+    }
+
+    private Driver.Options options(UpgradePrinter printer) {
+        return new Driver.Options(
+                Optional.ofNullable(until),
+                acceptMissing,
+                takeOver,
+                preview -> confirms(preview, printer),
+                System.getProperty("user.name", "unknown"),
+                Worker.here().host(),
+                common.accepted());
+    }
+
+    // from Java 22 on there may be a console without a terminal, whose input then simply ends
+    @SuppressWarnings("SystemConsoleNull")
+    private boolean confirms(OrderResult preview, UpgradePrinter printer) {
+        StatusText.losses(preview).forEach(printer::progress);
+        Console console = System.console();
+        if (yes || console == null) {
+            return yes;
+        }
+        // on another thread, because Ctrl-C does not interrupt a read from the terminal
+        try {
+            String answer =
+                    CompletableFuture.supplyAsync(
+                                    () ->
+                                            console.readLine(
+                                                    "After FINALIZED there is no rollback. Type yes"
+                                                            + " to go on: "))
+                            .get();
+            return answer != null && answer.strip().equalsIgnoreCase("yes");
+        } catch (InterruptedException | ExecutionException noAnswer) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,273 @@
+package dev.catamaran.tool.explain.vitals;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.explain.vitals.HttpLook.Answer;
+import dev.catamaran.tool.explain.vitals.Vitals.Door;
+import dev.catamaran.tool.explain.vitals.Vitals.Port;
+import dev.catamaran.tool.explain.vitals.Vitals.Role;
+import dev.catamaran.tool.live.ClusterAccess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Looks at running real servers from outside, without changing them. */
+public final class VitalsReader implements AutoCloseable {
+
+    /** The first with a raft port in the naming module. */
+    private static final MemberVersion WITH_RAFT_PORT = version("1.4.0");
+
+    /** The first without the model of 1.x, in which services can be mixed. */
+    private static final MemberVersion WITHOUT_1X = version("2.2.0");
+
+    private static final int DEFAULT_PORT = 8848;
+    private static final int RAFT_OFFSET = -1_000;
+    private static final int CLIENTS_OFFSET = 1_000;
+    private static final int MEMBERS_OFFSET = 1_001;
+
+    private static final int CONNECT_MS = 2_000;
+
+    /** Any call that a login protects and that changes nothing. */
+    private static final String PROTECTED = "/nacos/v1/ns/service/list?pageNo=1&pageSize=1";
+
+    private final HttpLook http;
+    private final GrpcCall grpc = new GrpcCall();
+
+    public VitalsReader(ClusterAccess access) {
+        this.http = new HttpLook(access);
+    }
+
+    private static MemberVersion version(String text) {
+        return MemberVersion.parse(text).orElseThrow();
+    }
+
+    /**
+     * Looks at one server.
+     *
+     * @param base {@code http://ip:port} of a real server that answers
+     * @param version what it says it is
+     * @param roles the ports that must be open at this address, if its version has them
+     */
+    public Vitals look(URI base, Optional<MemberVersion> version, Set<Role> roles) {
+        boolean mayMix = version.map(v -> v.compareTo(WITHOUT_1X) < 0).orElse(true);
+        MixedServices mixed = mayMix ? MixedServices.of(http, base) : MixedServices.NONE;
+        return new Vitals(
+                base.getAuthority(),
+                ahead(base),
+                version.map(known -> ports(base, known, roles)).orElse(List.of()),
+                notReady(base),
+                mixed.found(),
+                mixed.unread(),
+                door(base));
+    }
+
+    /** Looks at the clock and the ports of a member of ours, which tells all the rest itself. */
+    public Vitals lookAtOurs(URI base, Set<Role> roles) {
+        List<Port> ports = new ArrayList<>();
+        if (roles.contains(Role.RAFT)) {
+            int raft = port(base) + RAFT_OFFSET;
+            // it may want a certificate there
+            ports.add(new Port(raft, Role.RAFT, connects(host(base), raft)));
+        }
+        ports.addAll(grpcPorts(base, roles));
+        return new Vitals(
+                base.getAuthority(),
+                ahead(base),
+                ports,
+                Optional.empty(),
+                List.of(),
+                0,
+                Door.UNKNOWN);
+    }
+
+    /** The port to which clients of 2.x connect when they are given this address. */
+    public Port clientPort(URI base) {
+        int clients = port(base) + CLIENTS_OFFSET;
+        return new Port(clients, Role.CLIENTS, grpc.checkServer(host(base), clients));
+    }
+
+    /** The header tells whole seconds: on average half a second is missing. */
+    private Optional<Duration> ahead(URI base) {
+        try {
+            Instant before = Instant.now();
+            Answer answer = http.get(base, "/nacos/v1/ns/operator/metrics");
+            Duration way = Duration.between(before, Instant.now());
+            return answer.at()
+                    .map(at -> Duration.between(before.plus(way.dividedBy(2)), at).plusMillis(500));
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    private List<Port> ports(URI base, MemberVersion version, Set<Role> roles) {
+        List<Port> ports = new ArrayList<>();
+        if (roles.contains(Role.RAFT) && version.compareTo(WITH_RAFT_PORT) >= 0) {
+            int raft = port(base) + RAFT_OFFSET;
+            ports.add(new Port(raft, Role.RAFT, grpc.checkGrpc(host(base), raft)));
+        }
+        if (!version.below2()) {
+            ports.addAll(grpcPorts(base, roles));
+        }
+        return ports;
+    }
+
+    private List<Port> grpcPorts(URI base, Set<Role> roles) {
+        List<Port> ports = new ArrayList<>(List.of(clientPort(base)));
+        if (roles.contains(Role.MEMBERS)) {
+            int members = port(base) + MEMBERS_OFFSET;
+            ports.add(new Port(members, Role.MEMBERS, grpc.checkServer(host(base), members)));
+        }
+        return ports;
+    }
+
+    /** {@link URI} finds neither host nor port where the name has an underscore. */
+    private static String host(URI base) {
+        return base.getAuthority().replaceFirst(":\\d+$", "");
+    }
+
+    private static int port(URI base) {
+        String port = base.getAuthority().substring(host(base).length());
+        return port.isEmpty() ? DEFAULT_PORT : Integer.parseInt(port.substring(1));
+    }
+
+    private static Optional<String> connects(String host, int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), CONNECT_MS);
+            return Optional.empty();
+        } catch (IOException shut) {
+            return Optional.of(String.valueOf(shut.getMessage()));
+        }
+    }
+
+    private Optional<String> notReady(URI base) {
+        try {
+            Answer ready = http.get(base, "/nacos/v1/console/health/readiness");
+            if (ready.status() == 500 || ready.status() == 503) {
+                return Optional.of(line(ready.text()));
+            }
+            Answer metrics = http.get(base, "/nacos/v1/ns/operator/metrics");
+            if (metrics.status() == 503) {
+                // a server that is not UP refuses every call of its naming API, this one too
+                return Optional.of(line(metrics.text()));
+            }
+            String status = metrics.ok() ? json(metrics.text()).path("status").asString("UP") : "";
+            return status.isEmpty() || status.equals("UP")
+                    ? Optional.empty()
+                    : Optional.of("its status is " + status);
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * How much each server holds, if they do not hold equally much: a change that is under way
+     * looks so as well, so they are asked twice.
+     *
+     * @param pause between the two; five times that where only instances differ
+     * @return empty when nothing speaks against them
+     */
+    public Optional<Counts> differing(List<URI> servers, Duration pause) {
+        Counts first = Counts.of(http, servers);
+        if (!first.differ()) {
+            return Optional.empty();
+        }
+        // servers of 2.x count their instances every 15 s
+        LockSupport.parkNanos(pause.multipliedBy(first.onlyInstances() ? 5 : 1).toNanos());
+        return Optional.of(first).filter(Counts.of(http, servers)::equals);
+    }
+
+    /**
+     * What members of ours say in one field of their status, by address; those are left out that
+     * say nothing there.
+     */
+    public SortedMap<String, String> told(List<URI> ours, String field) {
+        SortedMap<String, String> told = new TreeMap<>();
+        for (URI member : ours) {
+            try {
+                String text =
+                        json(http.get(member, "/catamaran/v1/status").text())
+                                .path(field)
+                                .asString("");
+                if (!text.isEmpty()) {
+                    told.put(member.getAuthority(), text);
+                }
+            } catch (IOException silent) {
+                // who does not answer is named elsewhere
+            }
+        }
+        return told;
+    }
+
+    /**
+     * Shares of the TCP segments that machines of members of ours send again, by address.
+     *
+     * @param pause how long they are watched
+     */
+    public SortedMap<String, Double> repeated(List<URI> ours, Duration pause) {
+        return LostPackets.of(http, ours, pause);
+    }
+
+    /** Clients of these Nacos servers and Catamaran members, by name and version. */
+    public SortedMap<String, Integer> clients(List<URI> servers, List<URI> members) {
+        return ClientInventory.of(http, servers, members);
+    }
+
+    /** Whether the server lets this caller read its services. */
+    public boolean admits(URI base) {
+        try {
+            return http.get(base, PROTECTED).ok();
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    private Door door(URI base) {
+        try {
+            Answer plain = http.anonymous(base, PROTECTED);
+            if (!plain.shut()) {
+                return plain.ok() ? Door.OPEN : Door.UNKNOWN;
+            }
+            if (http.get(base, PROTECTED, "serverIdentity", "security").ok()) {
+                return Door.DEFAULT_IDENTITY;
+            }
+            return http.get(base, PROTECTED, "User-Agent", "Nacos-Server").ok()
+                    ? Door.USER_AGENT
+                    : Door.CLOSED;
+        } catch (IOException silent) {
+            return Door.UNKNOWN;
+        }
+    }
+
+    static JsonNode json(String text) {
+        JsonMapper mapper = JsonMapper.shared();
+        try {
+            return mapper.readTree(text);
+        } catch (JacksonException noJson) {
+            return mapper.createObjectNode();
+        }
+    }
+
+    /** The first of what a server says, on one line. */
+    private static String line(String text) {
+        String one = text.replaceAll("\\s+", " ").strip();
+        return one.length() <= 200 ? one : one.substring(0, 200);
+    }
+
+    @Override
+    public void close() {
+        grpc.close();
+        http.close();
+    }
+}

@@ -1,5 +1,0 @@
-/** What can be seen of a running server from outside: ports, clock, readiness, who gets in. */
-@NullMarked
-package dev.catamaran.tool.vitals;
-
-import org.jspecify.annotations.NullMarked;
