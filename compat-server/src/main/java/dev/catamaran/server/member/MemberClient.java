@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Calls between members over HTTP: pooled, bounded, with identity when one is configured.
@@ -52,6 +54,16 @@ public interface MemberClient {
         /** The body as UTF-8 text. */
         public String text() {
             return new String(body, java.nio.charset.StandardCharsets.UTF_8);
+        }
+
+        /** Whether the status is 200 and the JSON body has this {@code code}, as Nacos reports. */
+        public boolean hasCode(int code) {
+            try {
+                return status == 200
+                        && JsonMapper.shared().readTree(body).path("code").asInt(-1) == code;
+            } catch (JacksonException noJson) {
+                return false;
+            }
         }
     }
 

@@ -268,8 +268,7 @@ public final class ScaleDesk {
 
     /** Commands on groups fail with status 200 and a code inside. */
     private static String trouble(MemberResponse answer) {
-        boolean done = answer.status() == OK && answer.text().contains("\"code\":200");
-        return done ? "" : answer.text().strip();
+        return answer.hasCode(OK) ? "" : answer.text().strip();
     }
 
     private static CompletableFuture<OpsAnswer> done(OpsAnswer answer) {

@@ -42,6 +42,10 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
     private static final String FORM = "application/x-www-form-urlencoded;charset=UTF-8";
     private static final byte[] NO_BODY = {};
 
+    // the codes with which Nacos answers a heartbeat
+    private static final int BEAT_TAKEN = 10_200;
+    private static final int UNKNOWN_INSTANCE = 20_404;
+
     /** Shorter than the two seconds for which a Nacos server waits when it forwards to this one. */
     private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
@@ -135,8 +139,7 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
             return send(owner.get(), "PUT", INSTANCE + "/beat?" + identity(key), NO_BODY)
                     .thenApply(
                             response ->
-                                    response.filter(said -> said.text().contains("10200"))
-                                            .isPresent());
+                                    response.filter(said -> said.hasCode(BEAT_TAKEN)).isPresent());
         }
         if (beat == LeaseTable.Beat.RENEWED) {
             owner.ifPresent(server -> sendBeat(server, key));
@@ -173,7 +176,7 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
         send(owner, "PUT", INSTANCE + "/beat?" + identity(key) + full, NO_BODY)
                 .thenAccept(
                         response -> {
-                            if (response.filter(said -> said.text().contains("\"code\":20404"))
+                            if (response.filter(said -> said.hasCode(UNKNOWN_INSTANCE))
                                     .isPresent()) {
                                 retry(key);
                             }

@@ -97,4 +97,20 @@ class OwnerForwarderTest {
         assertThat(requests).hasSize(2).containsOnly(requests.get(0));
         assertThat(forwarder.isFlushed()).isTrue();
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    200 | {"clientBeatInterval":5000,"code":10200}  | true
+                    200 | {"clientBeatInterval":10200,"code":20404} | false
+                    500 | caused: service not found: orders-10200;  | false
+                    """)
+    void aHeartbeatOfAnUnknownInstanceCountsOnlyByTheOwnersCode(
+            int status, String body, boolean known) {
+        response = new MemberResponse(status, body.getBytes(UTF_8));
+
+        assertThat(forwarder(Dialect.HTTP).beat(KEY).join()).isEqualTo(known);
+    }
 }
