@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.hosts.HostsInit;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -115,52 +117,28 @@ final class UpgradeInitCommand implements Callable<Integer> {
                     "--ssh takes a user's name alone; the hosts come from the member list");
         }
         ServerAddress address = MemberOptions.address(member, spec);
-        if (Files.exists(out)) {
-            return Refusals.print(out + " exists. Name another file with --out.", spec);
-        }
         Credentials credentials = login.credentials(spec);
-        String contextPath;
-        List<Member> members = new ArrayList<>();
-        try (LiveServer server = new LiveServer(address, credentials)) {
-            contextPath = server.locate().context();
-            try (HttpCluster cluster = new HttpCluster(contextPath, credentials, "")) {
-                for (String listed : cluster.members(URI.create(address.root()).getAuthority())) {
-                    // these addresses become arguments of commands, so nothing else is taken
-                    Optional<Member> parsed =
-                            Member.parse(listed).filter(one -> one.host().matches("[\\w\\[].*"));
-                    if (parsed.isEmpty()) {
-                        return Refusals.print(
-                                "the member list has an entry that is not HOST:PORT. Correct"
-                                        + " cluster.conf first.",
-                                spec);
-                    }
-                    members.add(parsed.get());
-                }
-            }
-        } catch (IOException e) {
-            if (e instanceof RefusedException || e.getCause() instanceof RefusedException) {
-                return Refusals.print(e.getMessage() + ".", spec);
-            }
-            throw new IOException(
-                    "the member list cannot be read: %s. Name a running Nacos 1.3 or later"
-                            .formatted(e.getMessage()),
-                    e);
+        List<Finding> findings = new ArrayList<>();
+        if (Files.exists(out)) {
+            findings.add(
+                    new Finding(
+                            "", "file-exists", out + " exists", "name another file with --out"));
         }
-        if (members.size() < 3) {
-            return Refusals.print(
-                    ("the cluster has %d of the three servers that it needs to go on while one is"
-                                    + " replaced. See catamaran plan for other ways.")
-                            .formatted(members.size()),
-                    spec);
-        }
+        Listing cluster = list(address, credentials, findings);
+        List<Member> members = cluster.members();
         String text;
         try {
-            text =
-                    ssh != null && nacos2 != null
-                            ? new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2)
-                                    .text(members, contextPath)
-                            : Objects.requireNonNullElse(example, Example.SYSTEMD)
-                                    .text(members, contextPath);
+            if (ssh != null && nacos2 != null) {
+                text =
+                        new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2)
+                                .text(members, cluster.contextPath(), findings);
+            } else if (findings.isEmpty()) {
+                text =
+                        Objects.requireNonNullElse(example, Example.SYSTEMD)
+                                .text(members, cluster.contextPath());
+            } else {
+                throw StepFailedException.of("no file was written", findings);
+            }
         } catch (StepFailedException refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
@@ -178,5 +156,65 @@ final class UpgradeInitCommand implements Callable<Integer> {
                         Map.of(
                                 "file", out.toString(),
                                 "nodes", members.stream().map(Member::toString).toList()));
+    }
+
+    private record Listing(List<Member> members, String contextPath) {}
+
+    /**
+     * Reads the member list, and adds what is wrong with it to the findings. Without a list it
+     * returns the named server alone, so that the way to its host is still checked.
+     */
+    private Listing list(ServerAddress address, Credentials credentials, List<Finding> findings)
+            throws IOException, InterruptedException {
+        String named = URI.create(address.root()).getAuthority();
+        try (LiveServer server = new LiveServer(address, credentials)) {
+            String contextPath = server.locate().context();
+            try (HttpCluster cluster = new HttpCluster(contextPath, credentials, "")) {
+                return new Listing(parse(cluster.members(named), findings), contextPath);
+            }
+        } catch (IOException e) {
+            String cause = "the member list cannot be read: " + e.getMessage();
+            if (e instanceof RefusedException || e.getCause() instanceof RefusedException) {
+                findings.add(new Finding(named, "login", cause, "give an admin's login"));
+            } else if (ssh != null || !findings.isEmpty()) {
+                findings.add(
+                        new Finding(
+                                named, "no-answer", cause, "name a running Nacos 1.3 or later"));
+            } else {
+                throw new IOException(cause + ". Name a running Nacos 1.3 or later", e);
+            }
+            return new Listing(
+                    Member.parse(named).filter(UpgradeInitCommand::isPlain).stream().toList(), "");
+        }
+    }
+
+    private static List<Member> parse(Set<String> listed, List<Finding> findings) {
+        List<Member> members =
+                listed.stream()
+                        .flatMap(entry -> Member.parse(entry).stream())
+                        .filter(UpgradeInitCommand::isPlain)
+                        .toList();
+        if (members.size() < listed.size()) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "member-list",
+                            "the member list has an entry that is not HOST:PORT",
+                            "correct cluster.conf first"));
+        } else if (members.size() < 3) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "too-few-servers",
+                            "the cluster has %d of the three servers that it needs to go on while one is replaced"
+                                    .formatted(members.size()),
+                            "see catamaran plan for other ways"));
+        }
+        return members;
+    }
+
+    /** Addresses become arguments of commands, so none may look like an option. */
+    private static boolean isPlain(Member member) {
+        return member.host().matches("[\\w\\[].*");
     }
 }

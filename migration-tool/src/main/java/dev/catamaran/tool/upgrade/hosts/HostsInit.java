@@ -33,23 +33,18 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
     /**
      * The file's text.
      *
+     * @param earlier what the caller has found wrong already
      * @throws StepFailedException with every reason why there is none
      */
-    public String text(List<Member> members, String contextPath)
+    public String text(List<Member> members, String contextPath, List<Finding> earlier)
             throws IOException, StepFailedException, InterruptedException {
-        List<Finding> findings = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>(earlier);
         Nacos2Archive.finding(nacos2Archive).ifPresent(findings::add);
         StringBuilder nodes = new StringBuilder();
         for (Member member : members) {
             String address = member.toString();
             String destination = login + "@" + member.host().replaceAll("[\\[\\]]", "");
-            Output output =
-                    new Ssh(sshConfig)
-                            .call(
-                                    destination,
-                                    Map.of("port", Integer.toString(member.port()), "user", login),
-                                    List.of("discover"))
-                            .run(CommandProcess.Input.NONE, LIMIT);
+            Output output = discover(member, destination);
             Facts facts = Facts.parse(output.out());
             if (output.exitCode() != 0) {
                 findings.add(HostsCheck.unreachable(address, destination, output));
@@ -95,6 +90,19 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
                             .formatted(e.getMessage()));
         }
         return text;
+    }
+
+    private Output discover(Member member, String destination) throws InterruptedException {
+        Map<String, String> variables =
+                Map.of("port", Integer.toString(member.port()), "user", login);
+        try {
+            return new Ssh(sshConfig)
+                    .call(destination, variables, List.of("discover"))
+                    .run(CommandProcess.Input.NONE, LIMIT);
+        } catch (IOException e) {
+            // ssh is missing or hangs, which is one finding among the others
+            return new Output(Ssh.NOT_CONNECTED, "", String.valueOf(e.getMessage()));
+        }
     }
 
     static String node(String address, String destination, Facts facts) {

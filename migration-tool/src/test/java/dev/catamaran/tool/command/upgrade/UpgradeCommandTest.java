@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.file.Example;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -63,6 +64,31 @@ class UpgradeCommandTest {
         assertThat(run("upgrade", "init", "--member", "127.0.0.1:1", "--out", "" + file))
                 .isEqualTo(3);
         assertThat(file).hasContent("mine");
+    }
+
+    @Test
+    void initNamesEveryFaultAtOnce() throws IOException {
+        Path file = Files.writeString(folder.resolve("u.yaml"), "mine");
+        Path sshConfig = Files.writeString(folder.resolve("ssh_config"), "ProxyCommand false\n");
+        String closed;
+        try (ServerSocket socket = new ServerSocket(0)) {
+            closed = "127.0.0.1:" + socket.getLocalPort();
+        }
+
+        int exit =
+                run(
+                        "upgrade",
+                        "init",
+                        "--member=" + closed,
+                        "--out=" + file,
+                        "--ssh=ops",
+                        "--ssh-config=" + sshConfig,
+                        "--nacos2=" + folder.resolve("none.tar.gz"));
+
+        assertThat(exit).isEqualTo(3);
+        assertThat(said.toString())
+                .contains(
+                        "file-exists", "no-answer at " + closed, "nacos2-archive", "ops@127.0.0.1");
     }
 
     @Test
