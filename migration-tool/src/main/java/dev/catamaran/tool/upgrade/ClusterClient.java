@@ -39,8 +39,8 @@ public interface ClusterClient {
     /** Removes a canary; does nothing if it is not there. */
     void remove(String address, Canary canary) throws IOException;
 
-    /** Stores for the whole cluster that its checks are on. */
-    void storeChecksOn(String address) throws IOException;
+    /** Stores for the whole cluster, and for servers that start later, whether checks are on. */
+    void storeChecks(String address, boolean on) throws IOException;
 
     /**
      * Probes how a node treats its clients, with canaries that it removes again.

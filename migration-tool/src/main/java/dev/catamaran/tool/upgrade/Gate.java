@@ -118,7 +118,7 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
                                 && !ignored.contains(Fingerprint.HEALTH_CHECKS)
                                 && job.mark(JobProgress.NODE).equals(Optional.of(address))) {
                             // a Nacos 1.3 leader hands its paused switch to a new member for good
-                            observer.cluster().storeChecksOn(address);
+                            observer.cluster().storeChecks(address, true);
                         }
                     }
                     return deviations;

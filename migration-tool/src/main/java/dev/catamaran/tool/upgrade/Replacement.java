@@ -113,7 +113,11 @@ record Replacement(
             // the new server has ended since an earlier run started it
             job.forget(List.of(step.start()), node);
         }
-        pause.begin(cluster.runningBesides(Software.NACOS_1, node));
+        if (to == Software.NACOS_2) {
+            pause.beginForCluster();
+        } else {
+            pause.begin(cluster.runningBesides(Software.NACOS_1, node));
+        }
         if (!cluster.node(node).runs(to)) {
             swap(node);
         }

@@ -105,6 +105,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     int snapshots;
     boolean configGoesToCompanion;
 
+    /** The switch that the cluster stores, which a starting server takes. */
+    boolean storedChecks = true;
+
     /** What the platform's check finds. */
     List<Finding> findings = List.of();
 
@@ -395,8 +398,14 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     }
 
     @Override
-    public void storeChecksOn(String address) throws IOException {
-        reach(address).checks = true;
+    public void storeChecks(String address, boolean on) throws IOException {
+        reach(address);
+        change(
+                "stored checks " + on,
+                () -> {
+                    storedChecks = on;
+                    machines.forEach(machine -> machine.checks = on);
+                });
     }
 
     @Override
@@ -545,7 +554,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             }
         }
         machine.process = Software.NONE;
-        machine.checks = true;
+        machine.checks = storedChecks;
         machine.repair();
         turnedOffByOperator.remove(machine.address);
         coldStart |= machines.stream().allMatch(one -> one.process == Software.NONE);
@@ -572,6 +581,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         if (!mayStopAll) {
             requirePausedChecks(machine);
         }
+        forbid(software == Software.NACOS_2 && storedChecks, "2.x expires instances as it starts");
         machine.process = software;
         machine.answersAtMs =
                 machine.hangsAtStart ? Long.MAX_VALUE : nowMs + 2_000 + random.nextInt(40_000);

@@ -176,9 +176,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
-    public void storeChecksOn(String address) throws IOException {
+    public void storeChecks(String address, boolean on) throws IOException {
         ServerCall call =
-                ServerCall.of("PUT", SWITCHES).inQuery("entry", "check").inQuery("value", "true");
+                ServerCall.of("PUT", SWITCHES)
+                        .inQuery("entry", "check")
+                        .inQuery("value", Boolean.toString(on));
         at(address, node -> ok(node.server().once(call)));
     }
 
