@@ -127,13 +127,10 @@ class MemberApplication {
         properties.put("server.port", settings.port());
         properties.put("server.shutdown", "graceful");
         properties.put("spring.lifecycle.timeout-per-shutdown-phase", "3s");
-        // keys of a batch of 50 services travel in one URL (spec: legacy-raft 9.3)
-        properties.put("server.max-http-request-header-size", "64KB");
         properties.put("server.tomcat.max-http-form-post-size", "4MB");
         properties.put("server.tomcat.threads.max", "64");
         properties.put("server.tomcat.threads.min-spare", "4");
-        properties.put("server.tomcat.max-connections", "16384");
-        properties.put("server.tomcat.accept-count", "256");
+        properties.put("server.tomcat.accept-count", "1024");
         // the default closes a connection after 100 calls, which members make in a second
         properties.put("server.tomcat.max-keep-alive-requests", "10000");
         // nobody listens, and the listener for the end would be tried with each of them

@@ -2,6 +2,7 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.server.auth.Authenticator;
 import dev.catamaran.server.auth.UpstreamUsers;
+import dev.catamaran.server.limit.CallerLimits;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.PeerConnections;
 import dev.catamaran.server.meter.GaugeSource;
@@ -79,7 +80,7 @@ class RelayBeans {
                         upstreams,
                         client,
                         notices,
-                        Runtime.getRuntime().maxMemory() / 3);
+                        CallerLimits.OF_THIS_PROCESS);
         upstreams.onChange(relay::follow);
         return relay;
     }

@@ -3,6 +3,7 @@ package dev.catamaran.server.boot;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.auth.Authenticator;
+import dev.catamaran.server.limit.CallerLimits;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.MemberRoster;
 import dev.catamaran.server.member.OutOfService;
@@ -16,20 +17,18 @@ import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.legacy.RulesKeeper;
 import dev.catamaran.server.transition.HomeCluster;
 import dev.catamaran.server.web.AccessFilter;
-import dev.catamaran.server.web.BodyDeadlineValve;
-import dev.catamaran.server.web.BodyLimitFilter;
 import dev.catamaran.server.web.ContextPathFilter;
 import dev.catamaran.server.web.MemberFilter;
 import dev.catamaran.server.web.OutOfServiceFilter;
 import dev.catamaran.server.web.PlainErrorValve;
 import dev.catamaran.server.web.TrafficFilter;
 import dev.catamaran.server.web.cluster.StackTables;
+import dev.catamaran.server.web.connector.WholeRequestProtocol;
 import dev.catamaran.server.web.internal.UndecidedRulesFilter;
 import dev.catamaran.server.web.naming.InstanceController;
 import dev.catamaran.server.web.naming.InstanceServlet;
 import dev.catamaran.server.web.naming.LongHold;
 import dev.catamaran.server.write.WriteService;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -138,18 +137,8 @@ class WebBeans {
     }
 
     @Bean
-    FilterRegistrationBean<BodyLimitFilter> bodyLimitFilter() {
-        FilterRegistrationBean<BodyLimitFilter> bean =
-                new FilterRegistrationBean<>(new BodyLimitFilter());
-        bean.setOrder(Ordered.HIGHEST_PRECEDENCE + 2);
-        bean.setAsyncSupported(true);
-        return bean;
-    }
-
-    /** Stalled bodies may keep a quarter of Tomcat's threads. */
-    @Bean
-    WebServerFactoryCustomizer<TomcatServletWebServerFactory> bodyDeadline() {
-        return new BodyDeadlineValve(Duration.ofSeconds(5), 16)::install;
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> wholeRequests() {
+        return factory -> WholeRequestProtocol.install(factory, CallerLimits.OF_THIS_PROCESS);
     }
 
     /** 1.x clients send forms with PUT and DELETE too; the container reads only those of POST. */

@@ -1,5 +1,8 @@
 package dev.catamaran.server.relay;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.server.limit.CallerLimits;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -9,9 +12,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,10 +33,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
     /** Above the 10 MB that Nacos takes as a configuration or an upload. */
     static final int MAX_BODY_BYTES = 16 << 20;
 
-    /** The buffers that Tomcat and the HTTP client keep for one open call. */
-    private static final int CALL_KB = 186;
-
-    private static final int PIECE_BYTES = 64 << 10;
+    /** The heap of a call's connection to its upstream, and of the call's own objects. */
+    private static final int UPSTREAM_BYTES = 7_000;
 
     /** Threads that copy answers; a call that waits for its answer has none. */
     private static final int WRITERS = 32;
@@ -45,27 +43,24 @@ public final class HttpRelay implements Filter, AutoCloseable {
     private final Supplier<Routing> routing;
     private final UpstreamClient client;
     private final NoticeForwarder notices;
-    private final Semaphore freeKb;
+    private final Semaphore freeCallKb;
+    private final Semaphore freePollKb;
     private final ThreadPoolExecutor writers;
     private final Set<RelayedCall> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /**
-     * A relay.
-     *
-     * @param maxBytes the memory that open calls may take
-     */
     public HttpRelay(
             String contextPath,
             Supplier<Routing> routing,
             UpstreamClient client,
             NoticeForwarder notices,
-            long maxBytes) {
+            CallerLimits limits) {
         this.contextPath = contextPath;
         this.routing = routing;
         this.client = client;
         this.notices = notices;
-        this.freeKb = new Semaphore((int) Math.min(Integer.MAX_VALUE, maxBytes >> 10));
+        this.freeCallKb = new Semaphore((int) (limits.relayedCallBytes() >> 10));
+        this.freePollKb = new Semaphore((int) (limits.longPollBytes() >> 10));
         java.util.concurrent.ThreadFactory threads =
                 task -> {
                     Thread thread = new Thread(task, "relay");
@@ -89,7 +84,7 @@ public final class HttpRelay implements Filter, AutoCloseable {
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) servletRequest;
         if (request.getDispatcherType() == DispatcherType.ASYNC) {
-            if (request.getAttribute(RelayedCall.ABORT) != null) {
+            if (request.getAttribute(Reply.ABORT) != null) {
                 throw new CloseNowException("the upstream's answer was cut off");
             }
             chain.doFilter(request, servletResponse);
@@ -110,8 +105,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
             check(request, path, kind.get());
             relay(request, response, path, kind.get());
         } catch (Refused refused) {
-            // asynchronously, because Tomcat would otherwise wait for a body that was left unread
-            RelayedCall.refuse(request.startAsync(), response, refused.status, refused.reason);
+            new Reply.Streamed(request.startAsync(), response)
+                    .refuse(refused.status, refused.reason);
         }
     }
 
@@ -152,67 +147,55 @@ public final class HttpRelay implements Filter, AutoCloseable {
                     ? new Refused(501, now.whyNone())
                     : notNow(now.whyNone());
         }
-        reserve(CALL_KB);
-        int kb = CALL_KB;
-        boolean started = false;
-        try {
-            // memory is reserved as the body arrives, so that a stalled upload holds none
-            InputStream in = request.getInputStream();
-            List<byte[]> pieces = new ArrayList<>();
-            int length = 0;
-            byte[] piece;
-            do {
-                piece = in.readNBytes(PIECE_BYTES);
-                length += piece.length;
-                if (length > MAX_BODY_BYTES) {
-                    throw tooLarge();
-                }
-                reserve(piece.length >> 10);
-                kb += piece.length >> 10;
-                pieces.add(piece);
-            } while (piece.length == PIECE_BYTES);
-            ByteBuffer body = ByteBuffer.allocate(length);
-            pieces.forEach(body::put);
-            RelayedRequest relayed = RelayedRequest.of(request, path, body.array());
-            List<ChangeNotice> changes =
-                    kind == RelayRoutes.Kind.CONFIG_WRITE
-                            ? relayed.changes(System.currentTimeMillis())
-                            : List.of();
-            RelayedCall call =
-                    new RelayedCall(
-                            relayed,
-                            kind,
-                            () -> targets(path, kind, !changes.isEmpty()),
-                            request.startAsync(),
-                            response,
-                            contextPath,
-                            client,
-                            writers);
-            int held = kb;
-            open.add(call);
-            started = true;
-            call.start()
-                    .thenAccept(
-                            status -> {
-                                open.remove(call);
-                                freeKb.release(held);
-                                if (call.reachedCompanion() && (status < 400 || status >= 500)) {
-                                    changes.forEach(notices::toMembers);
-                                }
-                            });
-        } finally {
-            if (!started) {
-                freeKb.release(kb);
-            }
+        byte[] body = request.getInputStream().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
+            throw tooLarge();
         }
-    }
-
-    private void reserve(int kb) throws Refused {
+        RelayedRequest relayed = RelayedRequest.of(request, path, body);
+        List<ChangeNotice> changes =
+                kind == RelayRoutes.Kind.CONFIG_WRITE
+                        ? relayed.changes(System.currentTimeMillis())
+                        : List.of();
+        // polls have their own share, so that reads and writes go on when it is used up
+        boolean poll = kind == RelayRoutes.Kind.LONG_POLL;
+        Semaphore freeKb = poll ? freePollKb : freeCallKb;
+        int callerBytes = poll ? CallerLimits.HTTP_CONNECTION_BYTES : CallerLimits.HTTP_CALL_BYTES;
+        int kb = (callerBytes + UPSTREAM_BYTES + relayed.heapBytes() + 512) >> 10;
         if (!freeKb.tryAcquire(kb)) {
             throw notNow(
-                    "relayed calls fill a third of this member's heap; try another, or give it"
+                    (poll ? "long polls" : "relayed calls")
+                            + " fill their share of this member's heap; try another, or give it"
                             + " more");
         }
+        CallerConnection connection =
+                (CallerConnection) requireNonNull(request.getAttribute(CallerConnection.ATTRIBUTE));
+        RelayedCall call =
+                new RelayedCall(
+                        relayed,
+                        kind,
+                        () -> targets(path, kind, !changes.isEmpty()),
+                        poll
+                                ? new Reply.Parked(connection)
+                                : new Reply.Streamed(request.startAsync(), response),
+                        contextPath,
+                        client,
+                        writers);
+        if (poll && !connection.park(() -> call.abandonUnless(Set.of()))) {
+            freeKb.release(kb);
+            throw notNow(
+                    "this member is short of open files; try another, or raise its limit (ulimit"
+                            + " -n)");
+        }
+        open.add(call);
+        call.start()
+                .thenAccept(
+                        status -> {
+                            open.remove(call);
+                            freeKb.release(kb);
+                            if (call.reachedCompanion() && (status < 400 || status >= 500)) {
+                                changes.forEach(notices::toMembers);
+                            }
+                        });
     }
 
     private RelayedCall.Targets targets(String path, RelayRoutes.Kind kind, boolean namesKeys) {

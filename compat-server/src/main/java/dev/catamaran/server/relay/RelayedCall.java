@@ -1,15 +1,12 @@
 package dev.catamaran.server.relay;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.HttpMemberClient;
-import jakarta.servlet.AsyncContext;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +17,7 @@ import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.EntityDetails;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.message.BasicHeader;
 import org.apache.hc.core5.http.nio.AsyncResponseConsumer;
 import org.apache.hc.core5.http.nio.CapacityChannel;
 import org.apache.hc.core5.http.nio.support.classic.SharedInputBuffer;
@@ -33,13 +31,13 @@ final class RelayedCall {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayedCall.class);
 
-    /** The request attribute that has {@link HttpRelay} close the caller's connection. */
-    static final String ABORT = RelayedCall.class.getName() + ".abort";
-
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final long MAX_POLL_MS = 600_000;
     private static final int BUFFER_BYTES = 8 << 10;
     private static final int UNAVAILABLE = 503;
+
+    /** One change can answer all long polls at once. */
+    private static final int POLL_BUFFER_BYTES = 256;
 
     /** How long an unsent write waits: half of the 3 s in which a client may also try elsewhere. */
     private static final Duration WRITE_HOLD = Duration.ofMillis(1_500);
@@ -53,8 +51,7 @@ final class RelayedCall {
     private final Supplier<Targets> targets;
     private final RelayedRequest request;
     private final RelayRoutes.Kind kind;
-    private final AsyncContext async;
-    private final HttpServletResponse response;
+    private final Reply reply;
     private final String contextPath;
     private final UpstreamClient client;
     private final Executor writers;
@@ -65,21 +62,17 @@ final class RelayedCall {
             RelayedRequest request,
             RelayRoutes.Kind kind,
             Supplier<Targets> targets,
-            AsyncContext async,
-            HttpServletResponse response,
+            Reply reply,
             String contextPath,
             UpstreamClient client,
             Executor writers) {
         this.request = request;
         this.kind = kind;
         this.targets = targets;
-        this.async = async;
-        this.response = response;
+        this.reply = reply;
         this.contextPath = contextPath;
         this.client = client;
         this.writers = writers;
-        // every attempt ends, by its own timeout at the latest
-        async.setTimeout(0);
     }
 
     /**
@@ -115,7 +108,7 @@ final class RelayedCall {
                     .execute(this::route);
         } else {
             status.complete(UNAVAILABLE);
-            refuse(async, response, UNAVAILABLE, "not now: " + reason);
+            writers.execute(() -> reply.refuse(UNAVAILABLE, "not now: " + reason));
         }
     }
 
@@ -177,7 +170,9 @@ final class RelayedCall {
             if (ended.isDone()) {
                 throw new Abandoned();
             }
-            SharedInputBuffer buffer = new SharedInputBuffer(BUFFER_BYTES);
+            SharedInputBuffer buffer =
+                    new SharedInputBuffer(
+                            kind == RelayRoutes.Kind.LONG_POLL ? POLL_BUFFER_BYTES : BUFFER_BYTES);
             body = buffer;
             callback = done;
             writers.execute(() -> copy(head, buffer));
@@ -245,9 +240,7 @@ final class RelayedCall {
         private void fail(String what) {
             boolean unknown = kind.writes();
             status.complete(UNAVAILABLE);
-            refuse(
-                    async,
-                    response,
+            reply.refuse(
                     UNAVAILABLE,
                     (unknown ? "outcome unknown: " : "not now: ")
                             + "the Nacos server "
@@ -262,27 +255,20 @@ final class RelayedCall {
         private void copy(HttpResponse head, SharedInputBuffer buffer) {
             try {
                 writeHead(head);
-                OutputStream out = response.getOutputStream();
                 byte[] bytes = new byte[BUFFER_BYTES];
                 for (int count = read(buffer, bytes); count >= 0; count = read(buffer, bytes)) {
-                    out.write(bytes, 0, count);
+                    reply.write(bytes, count);
                 }
                 if (!ended.isCompletedExceptionally()) {
                     status.complete(head.getCode());
-                    async.complete();
-                } else if (!response.isCommitted()) {
-                    response.reset();
+                    reply.complete();
+                } else if (reply.resetOrAbort()) {
                     fail("cut its answer off");
-                } else {
-                    // ending the response in order would pass half a configuration off as a whole
-                    // one
-                    async.getRequest().setAttribute(ABORT, true);
-                    async.dispatch();
                 }
             } catch (IOException | RuntimeException callerGone) {
                 LOG.debug("relay-caller-gone because=\"{}\"", callerGone.toString());
                 end(callerGone);
-                complete(async);
+                reply.complete();
             } finally {
                 status.complete(head.getCode());
             }
@@ -299,14 +285,15 @@ final class RelayedCall {
         }
 
         private void writeHead(HttpResponse head) {
-            response.setStatus(head.getCode());
+            List<Header> headers = new ArrayList<>();
             for (Header header : head.getHeaders()) {
                 if (header.getName().equalsIgnoreCase("Location")) {
-                    response.setHeader("Location", relocated(header.getValue()));
+                    headers.add(new BasicHeader("Location", relocated(header.getValue())));
                 } else if (!RelayedRequest.isHopByHop(header.getName())) {
-                    response.addHeader(header.getName(), header.getValue());
+                    headers.add(header);
                 }
             }
+            reply.head(head.getCode(), headers);
         }
 
         /** A redirect must lead back to this member: the caller may not reach the upstream. */
@@ -316,30 +303,6 @@ final class RelayedCall {
             return path.startsWith(base + "/")
                     ? contextPath + path.substring(base.length())
                     : location;
-        }
-    }
-
-    static void refuse(
-            AsyncContext async, HttpServletResponse response, int status, String reason) {
-        try {
-            response.setStatus(status);
-            response.setContentType("text/plain;charset=UTF-8");
-            if (status == UNAVAILABLE) {
-                response.setHeader("Retry-After", "1");
-            }
-            response.getOutputStream().write((reason + "\n").getBytes(UTF_8));
-        } catch (IOException | IllegalStateException callerGone) {
-            LOG.debug("relay-caller-gone because=\"{}\"", callerGone.toString());
-        } finally {
-            complete(async);
-        }
-    }
-
-    private static void complete(AsyncContext async) {
-        try {
-            async.complete();
-        } catch (IllegalStateException alreadyEnded) {
-            LOG.debug("relay-caller-gone because=\"{}\"", alreadyEnded.toString());
         }
     }
 }

@@ -45,6 +45,9 @@ record RelayedRequest(String method, String path, String query, List<Header> hea
 
     private static final Set<String> SET_BY_CLIENT = Set.of("host", "content-length", "expect");
 
+    private static final int HEADER_BYTES = 100;
+    private static final int HEAD_COPIES = 6;
+
     static RelayedRequest of(HttpServletRequest request, String path, byte[] body) {
         List<Header> headers = new ArrayList<>();
         for (String name : Collections.list(request.getHeaderNames())) {
@@ -80,12 +83,29 @@ record RelayedRequest(String method, String path, String query, List<Header> hea
                 .orElse("");
     }
 
+    private int headLength() {
+        int length = path.length() + query.length();
+        for (Header header : headers) {
+            length += header.getName().length() + header.getValue().length();
+        }
+        return length;
+    }
+
+    /** The heap that this request takes while it is open. The HTTP client copies the head. */
+    int heapBytes() {
+        return body.length + HEADER_BYTES * headers.size() + HEAD_COPIES * headLength();
+    }
+
     AsyncRequestProducer to(Upstream server) {
         String target = server.base().getRawPath() + path + (query.isEmpty() ? "" : "?" + query);
         BasicHttpRequest request =
                 new BasicHttpRequest(
                         method, UpstreamClient.host(server), target.isEmpty() ? "/" : target);
         headers.forEach(request::addHeader);
+        if (headLength() > 2 * UpstreamClient.BUFFER_BYTES) {
+            // a pooled connection would keep its grown buffers, which no later call accounts for
+            request.addHeader("Connection", "close");
+        }
         return new BasicRequestProducer(
                 request, body.length == 0 ? null : new BasicAsyncEntityProducer(body, null));
     }

@@ -25,6 +25,7 @@ import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.nio.AsyncRequestProducer;
 import org.apache.hc.core5.http.nio.AsyncResponseConsumer;
 import org.apache.hc.core5.http2.HttpVersionPolicy;
@@ -50,6 +51,9 @@ public final class UpstreamClient implements AutoCloseable {
 
     /** Each long poll has a connection; {@link HttpRelay} limits their number. */
     private static final int MAX_CONNECTIONS = 100_000;
+
+    /** A connection has three buffers of this size. They grow to the longest head that it sends. */
+    static final int BUFFER_BYTES = 1 << 10;
 
     private final Map<String, String> identity;
     private final CloseableHttpAsyncClient http;
@@ -79,6 +83,7 @@ public final class UpstreamClient implements AutoCloseable {
                                                         .setIdleTimeout(IDLE)
                                                         .build())
                                         .build())
+                        .setHttp1Config(Http1Config.custom().setBufferSize(BUFFER_BYTES).build())
                         .setIOReactorConfig(
                                 IOReactorConfig.custom()
                                         .setIoThreadCount(1)

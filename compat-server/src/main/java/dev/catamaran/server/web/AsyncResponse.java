@@ -29,11 +29,7 @@ public final class AsyncResponse {
             HttpServletRequest request,
             HttpServletResponse response,
             CompletableFuture<ResponseEntity<String>> answer) {
-        // After a synchronous answer Tomcat waits for the rest of the body, which a refusal may
-        // have left unread.
-        if (answer.isDone()
-                && !answer.isCompletedExceptionally()
-                && answer.join().getStatusCode().is2xxSuccessful()) {
+        if (answer.isDone() && !answer.isCompletedExceptionally()) {
             sendNow(response, answer.join());
             return;
         }

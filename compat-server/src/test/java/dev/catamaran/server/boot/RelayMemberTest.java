@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.server.auth.AccessRules;
 import dev.catamaran.server.auth.Tokens;
+import dev.catamaran.server.relay.HttpRelay;
 import dev.catamaran.server.relay.ScriptedUpstream;
 import dev.catamaran.server.relay.UpstreamClient;
 import dev.catamaran.server.relay.UpstreamWatch;
@@ -157,6 +158,45 @@ class RelayMemberTest {
         assertThat(upstream.requests(query))
                 .singleElement()
                 .matches(request -> request.body().equals(form));
+    }
+
+    @Test
+    void takesAsLongAUrlAsNacosAlsoInARelayedCall() throws Exception {
+        upstream.on("/v1/cs/configs", "true");
+        // the scripted upstream takes less than the 512 KB of a member
+        String content = "content=" + "x".repeat(300_000);
+        String metadata = "&metadata=a%3D" + "x".repeat(200_000) + "&other=" + content;
+
+        assertThat(member.send("POST", CONFIG + "&" + content, "")).isEqualTo("200 true");
+        assertThat(upstream.requests(content)).hasSize(1);
+        assertThat(as("writer", "POST", INSTANCE.replace("orders", "long") + metadata))
+                .isEqualTo("200 ok");
+    }
+
+    @Test
+    void aPollWhoseCallerHasGoneEnds() throws Exception {
+        CountDownLatch over = new CountDownLatch(1);
+        upstream.on(
+                "/v1/cs/configs/listener",
+                exchange ->
+                        await().atMost(Duration.ofSeconds(60)).until(() -> over.getCount() == 0));
+        HttpRelay relay = member.bean(HttpRelay.class);
+        try (Socket poll =
+                new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        URI.create("http://" + member.address()).getPort())) {
+            poll.getOutputStream()
+                    .write(
+                            "POST /registry/v1/cs/configs/listener?gone HTTP/1.0\r\n\r\n"
+                                    .getBytes(UTF_8));
+            await().until(() -> upstream.requests("?gone").size() == 1 && relay.size() == 1);
+
+            poll.shutdownOutput();
+
+            await().until(() -> relay.size() == 0);
+        } finally {
+            over.countDown();
+        }
     }
 
     @Test
@@ -396,8 +436,8 @@ class RelayMemberTest {
                         + CONFIG
                         + " HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\n"
                         + "Transfer-Encoding: chunked\r\n\r\n";
-        // enough to fill the relay's third of the heap at 16 MiB each, but not the member's threads
-        long count = Math.min(48, Runtime.getRuntime().maxMemory() / 3 / (16 << 20) + 1);
+        // more than the member has threads
+        long count = 100;
         List<Socket> uploads = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {

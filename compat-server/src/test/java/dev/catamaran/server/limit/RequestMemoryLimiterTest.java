@@ -1,4 +1,4 @@
-package dev.catamaran.server.web.internal;
+package dev.catamaran.server.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.catamaran.server.web.internal;
+package dev.catamaran.server.limit;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.Map;
  * Limits the memory taken by request bodies that are being read, in total and per caller, so that a
  * peer cannot exhaust the heap of this member (spec: legacy-raft 9.2 S3).
  */
-final class RequestMemoryLimiter {
+public final class RequestMemoryLimiter {
 
     /** A third of the heap for all bodies, and three quarters of that for those of one address. */
     private static final int PART_OF_HEAP = 3;
@@ -20,17 +20,17 @@ final class RequestMemoryLimiter {
 
     private long all;
 
-    RequestMemoryLimiter(long most) {
+    public RequestMemoryLimiter(long most) {
         this.most = most;
         this.mostOfOne = most / 4 * 3;
     }
 
-    static RequestMemoryLimiter ofThisHeap() {
+    public static RequestMemoryLimiter ofThisHeap() {
         return new RequestMemoryLimiter(Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
     }
 
     /** There is no room for a body now. */
-    static final class Full extends RuntimeException {
+    public static final class Full extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         Full(String message) {
@@ -39,7 +39,7 @@ final class RequestMemoryLimiter {
     }
 
     /** Room for one body; close it when nothing of the body is left. */
-    Place open(String source) {
+    public Place open(String source) {
         return new Place(source);
     }
 
@@ -69,12 +69,12 @@ final class RequestMemoryLimiter {
     }
 
     /** Bytes that are taken now. */
-    synchronized long taken() {
+    public synchronized long taken() {
         return all;
     }
 
     /** What one body takes. */
-    final class Place implements AutoCloseable {
+    public final class Place implements AutoCloseable {
 
         private final String source;
         private long bytes;
@@ -84,7 +84,7 @@ final class RequestMemoryLimiter {
         }
 
         /** Takes more, or throws {@link Full}. */
-        synchronized void take(long more) {
+        public synchronized void take(long more) {
             RequestMemoryLimiter.this.take(source, more);
             bytes += more;
         }
