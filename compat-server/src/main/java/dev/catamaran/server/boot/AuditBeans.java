@@ -3,7 +3,7 @@ package dev.catamaran.server.boot;
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberList;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.mirror.Mirror;
 import dev.catamaran.server.mirror.Resync;
 import dev.catamaran.server.ops.AuditDesk;

@@ -2,9 +2,9 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.server.boot.MemberLives.Begun;
 import dev.catamaran.server.member.ListSource;
-import dev.catamaran.server.member.SelfFacts;
 import dev.catamaran.server.member.lookup.AddressServer;
 import dev.catamaran.server.member.lookup.ListFile;
+import dev.catamaran.server.member.report.SelfFacts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.legacyraft.core.Position;
 import dev.catamaran.server.disk.DurableFile;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.stack.jraft.NewGroups;
 import dev.catamaran.server.stack.jraft.NewGroups.Stage;
 import dev.catamaran.server.stack.legacy.LegacyStack;

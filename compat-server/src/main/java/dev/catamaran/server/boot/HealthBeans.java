@@ -14,7 +14,7 @@ import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberInfo;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.naming.LocalSwitches;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.ops.ClusterSwitches;

@@ -2,7 +2,7 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.server.client.ConnectionDrain;
 import dev.catamaran.server.lease.LeaseNode;
-import dev.catamaran.server.member.MemberReporter;
+import dev.catamaran.server.member.report.MemberReporter;
 import org.springframework.context.SmartLifecycle;
 
 /**

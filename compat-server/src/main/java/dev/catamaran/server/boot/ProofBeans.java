@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.server.member.HttpMemberClient;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.meter.FenceMeter;
 import dev.catamaran.server.meter.MemberMeter;
 import dev.catamaran.server.meter.MirrorMeter;

@@ -9,10 +9,10 @@ import static dev.catamaran.server.rpc.Replies.say;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.lease.distro.GrpcDistroImporter;
-import dev.catamaran.server.member.MemberRoster;
-import dev.catamaran.server.member.MemberRoster.Receipt;
-import dev.catamaran.server.member.MemberRoster.Received;
-import dev.catamaran.server.member.SourceAddress;
+import dev.catamaran.server.member.identity.SourceAddress;
+import dev.catamaran.server.member.report.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster.Receipt;
+import dev.catamaran.server.member.report.MemberRoster.Received;
 import dev.catamaran.server.naming.BadRequest;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.JsonFields;

@@ -6,7 +6,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.member.DistroHash;
 import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberInfo;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

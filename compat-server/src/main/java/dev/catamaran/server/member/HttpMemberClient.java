@@ -2,6 +2,8 @@ package dev.catamaran.server.member;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.identity.HostAddresses;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

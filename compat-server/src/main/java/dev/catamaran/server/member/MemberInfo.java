@@ -6,6 +6,7 @@ import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.MemberEvidence.Source;
 import dev.catamaran.judgement.MemberEvidence.State;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.member.identity.Belonging;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -94,7 +95,7 @@ public record MemberInfo(
             requireNonNull(reachable, "reachable is null");
         }
 
-        Reach failed(boolean nobodyListens) {
+        public Reach failed(boolean nobodyListens) {
             return new Reach(Optional.of(false), failures + 1, nobodyListens);
         }
 

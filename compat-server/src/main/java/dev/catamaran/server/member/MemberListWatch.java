@@ -2,6 +2,7 @@ package dev.catamaran.server.member;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.member.identity.SameMember;
 import dev.catamaran.server.time.Steady;
 import java.io.IOException;
 import java.util.List;

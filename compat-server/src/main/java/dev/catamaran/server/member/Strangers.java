@@ -2,6 +2,7 @@ package dev.catamaran.server.member;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.member.identity.Belonging;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

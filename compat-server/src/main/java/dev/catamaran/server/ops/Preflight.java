@@ -3,11 +3,11 @@ package dev.catamaran.server.ops;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.server.member.ConfigGroup;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
-import dev.catamaran.server.member.PeerRefusals;
-import dev.catamaran.server.member.SameMember;
+import dev.catamaran.server.member.identity.PeerRefusals;
+import dev.catamaran.server.member.identity.SameMember;
+import dev.catamaran.server.member.report.ConfigGroup;
 import dev.catamaran.server.naming.HandOverCheck.Conflicts;
 import dev.catamaran.server.relay.Routing;
 import dev.catamaran.server.relay.Upstream;

@@ -7,7 +7,7 @@ import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.RaftPicture;
-import dev.catamaran.server.member.SameMember;
+import dev.catamaran.server.member.identity.SameMember;
 import dev.catamaran.server.scale.ScalePlan;
 import dev.catamaran.server.scale.ScalePlan.Steps;
 import dev.catamaran.server.scale.Scene;

@@ -15,7 +15,7 @@ import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.MemberPlan;
 import dev.catamaran.server.member.Membership;
-import dev.catamaran.server.member.SelfFacts;
+import dev.catamaran.server.member.report.SelfFacts;
 import dev.catamaran.server.relay.RelaySettings;
 import dev.catamaran.server.stack.jraft.RaftAccess;
 import dev.catamaran.server.stack.legacy.LegacySettings;

@@ -1,7 +1,7 @@
 package dev.catamaran.server.startup;
 
 import dev.catamaran.server.member.MemberInfo;
-import dev.catamaran.server.member.SameMember;
+import dev.catamaran.server.member.identity.SameMember;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.catamaran.server.startup;
 
-import dev.catamaran.server.member.ConfigGroup;
 import dev.catamaran.server.member.HttpMemberClient;
+import dev.catamaran.server.member.report.ConfigGroup;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.judgement.UpgradeState;
 import dev.catamaran.server.disk.DurableFile;
-import dev.catamaran.server.member.Belonging;
+import dev.catamaran.server.member.identity.Belonging;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.jraft.RealGroups;

@@ -1,7 +1,7 @@
 package dev.catamaran.server.startup;
 
 import dev.catamaran.server.member.HttpMemberClient;
-import dev.catamaran.server.member.RealClusterLook;
+import dev.catamaran.server.member.report.RealClusterLook;
 import dev.catamaran.server.settings.ServerSettings;
 import java.io.IOException;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.catamaran.server.web;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.member.Belonging;
-import dev.catamaran.server.member.HostAddresses;
 import dev.catamaran.server.member.HttpMemberClient;
-import dev.catamaran.server.member.MemberReporter;
 import dev.catamaran.server.member.Membership;
-import dev.catamaran.server.member.PeerRefusals;
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.identity.HostAddresses;
+import dev.catamaran.server.member.identity.PeerRefusals;
+import dev.catamaran.server.member.report.MemberReporter;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

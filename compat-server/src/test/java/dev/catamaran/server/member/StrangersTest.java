@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.MemberEvidence.Source;
+import dev.catamaran.server.member.identity.Belonging;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.MemberEvidence.Source;
-import dev.catamaran.server.member.Belonging;
-import dev.catamaran.server.member.ConfigGroup;
 import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberDirectory;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberInfo.Kind;
 import dev.catamaran.server.member.MemberInfo.Reach;
 import dev.catamaran.server.member.MemberInfo.Said;
-import dev.catamaran.server.member.PeerRefusals;
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.identity.PeerRefusals;
+import dev.catamaran.server.member.report.ConfigGroup;
 import dev.catamaran.server.naming.HandOverCheck;
 import dev.catamaran.server.settings.IdentityKind;
 import java.util.List;

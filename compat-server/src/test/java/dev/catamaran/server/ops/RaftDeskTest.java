@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.MemberEvidence.Source;
-import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberInfo.Kind;
 import dev.catamaran.server.member.MemberInfo.Reach;
 import dev.catamaran.server.member.MemberInfo.Said;
 import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.member.identity.Belonging;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.catamaran.server.sim;
 
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.MemberReporter;
+import dev.catamaran.server.member.report.MemberReporter;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.transition.SealCollector;
 import dev.catamaran.server.transition.SealCollector.SealRequest;

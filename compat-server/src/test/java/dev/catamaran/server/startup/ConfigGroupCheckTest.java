@@ -3,7 +3,7 @@ package dev.catamaran.server.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.catamaran.server.member.ConfigGroup;
+import dev.catamaran.server.member.report.ConfigGroup;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;

@@ -3,10 +3,10 @@ package dev.catamaran.server.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.server.lease.HttpLeaseTransport;
-import dev.catamaran.server.member.Belonging;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.Membership;
-import dev.catamaran.server.member.PeerRefusals;
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.identity.PeerRefusals;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,10 +2,10 @@ package dev.catamaran.server.boot;
 
 import dev.catamaran.judgement.Stack;
 import dev.catamaran.server.lease.LeaseTransport;
-import dev.catamaran.server.member.GrpcReports;
 import dev.catamaran.server.member.HttpMemberClient;
-import dev.catamaran.server.member.MemberReporter;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.GrpcReports;
+import dev.catamaran.server.member.report.MemberReporter;
+import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.time.Clockwork;

@@ -3,7 +3,7 @@ package dev.catamaran.server.boot;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.MemberReporter;
+import dev.catamaran.server.member.report.MemberReporter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.databind.JsonNode;

@@ -11,7 +11,7 @@ import dev.catamaran.server.lease.LeaseTable;
 import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.Topology.Dialect;
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.MemberReporter;
+import dev.catamaran.server.member.report.MemberReporter;
 import dev.catamaran.server.time.Clockwork;
 import java.net.URLEncoder;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.catamaran.server.stack.jraft;
 
-import dev.catamaran.server.member.Belonging;
+import dev.catamaran.server.member.identity.Belonging;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -2,8 +2,8 @@ package dev.catamaran.server.stack.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
-import dev.catamaran.server.member.HostAddresses;
 import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.member.identity.HostAddresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.catamaran.server.stack.jraft;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.member.Belonging;
+import dev.catamaran.server.member.identity.Belonging;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;

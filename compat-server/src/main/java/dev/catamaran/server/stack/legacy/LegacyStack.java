@@ -18,7 +18,7 @@ import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.member.MemberClient;
-import dev.catamaran.server.member.SourceAddress;
+import dev.catamaran.server.member.identity.SourceAddress;
 import dev.catamaran.server.stack.RegistryStack;
 import dev.catamaran.server.stack.StackPosition;
 import dev.catamaran.server.stack.StackStatus;

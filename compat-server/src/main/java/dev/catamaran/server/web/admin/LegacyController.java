@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.legacyraft.core.MemberState;
 import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.server.member.MemberDirectory;
-import dev.catamaran.server.member.RealServers;
+import dev.catamaran.server.member.report.RealServers;
 import dev.catamaran.server.ops.AuditDesk;
 import dev.catamaran.server.ops.Callers;
 import dev.catamaran.server.ops.DeleteConfirmation;

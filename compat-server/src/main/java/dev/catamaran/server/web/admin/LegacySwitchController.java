@@ -3,7 +3,7 @@ package dev.catamaran.server.web.admin;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.legacyraft.shared.SwitchOrder.Objection;
-import dev.catamaran.server.member.RealServers;
+import dev.catamaran.server.member.report.RealServers;
 import dev.catamaran.server.ops.AuditDesk;
 import dev.catamaran.server.ops.Callers;
 import dev.catamaran.server.ops.OpsAnswer;

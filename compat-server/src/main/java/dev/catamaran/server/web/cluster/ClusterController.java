@@ -2,10 +2,10 @@ package dev.catamaran.server.web.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.member.MemberNodes;
-import dev.catamaran.server.member.MemberReporter;
-import dev.catamaran.server.member.MemberRoster;
-import dev.catamaran.server.member.MemberRoster.Receipt;
+import dev.catamaran.server.member.report.MemberNodes;
+import dev.catamaran.server.member.report.MemberReporter;
+import dev.catamaran.server.member.report.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster.Receipt;
 import dev.catamaran.server.rpc.Replies;
 import dev.catamaran.server.web.Envelope;
 import dev.catamaran.server.web.Responses;

@@ -3,7 +3,7 @@ package dev.catamaran.server.web.cluster;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.MemberDirectory;
-import dev.catamaran.server.member.SelfFacts;
+import dev.catamaran.server.member.report.SelfFacts;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.ops.Readiness;
 import dev.catamaran.server.relay.Upstream;

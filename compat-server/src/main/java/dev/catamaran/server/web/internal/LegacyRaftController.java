@@ -17,7 +17,7 @@ import dev.catamaran.legacyraft.wire.WireLimits;
 import dev.catamaran.registry.decode.Decoded;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.server.limit.RequestMemoryLimiter;
-import dev.catamaran.server.member.SourceAddress;
+import dev.catamaran.server.member.identity.SourceAddress;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.naming.ServiceView;
 import dev.catamaran.server.stack.legacy.DatumReads;

@@ -7,7 +7,7 @@ import dev.catamaran.server.client.Subscriber;
 import dev.catamaran.server.client.Subscription;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
-import dev.catamaran.server.member.MemberRoster;
+import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.web.Responses;

@@ -1,7 +1,13 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.member.MemberListText;
+import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.member.identity.Belonging;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
+import dev.catamaran.server.member.RaftView;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,8 +1,10 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.server.member.ReportJson.Report;
+import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.member.report.ReportJson.Report;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

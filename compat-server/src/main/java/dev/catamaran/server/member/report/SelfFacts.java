@@ -1,10 +1,13 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberEvidence.Source;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberInfo.Said;
+import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.member.identity.Belonging;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

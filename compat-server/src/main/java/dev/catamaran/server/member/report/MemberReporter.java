@@ -1,12 +1,13 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberEvidence.Source;
 import dev.catamaran.legacyraft.shared.SwitchOrder;
+import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
 import dev.catamaran.server.member.MemberClient.NotSentException;
-import dev.catamaran.server.member.ReportJson.Report;
+import dev.catamaran.server.member.report.ReportJson.Report;
 import dev.catamaran.server.time.Steady;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

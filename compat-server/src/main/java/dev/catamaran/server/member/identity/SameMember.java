@@ -1,4 +1,4 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.identity;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -36,7 +36,8 @@ public final class SameMember {
     }
 
     /** Does the same with other names; a host without an address is like no other. */
-    static Optional<String> find(List<String> listed, Function<String, Set<String>> resolver) {
+    public static Optional<String> find(
+            List<String> listed, Function<String, Set<String>> resolver) {
         Map<String, String> seen = new HashMap<>();
         for (String member : listed) {
             int colon = member.lastIndexOf(':');
@@ -57,7 +58,7 @@ public final class SameMember {
     }
 
     /** The first of some members whose host has no address now; such a one cannot run. */
-    static Optional<String> nowhere(List<String> members) {
+    public static Optional<String> nowhere(List<String> members) {
         return members.stream()
                 .filter(member -> lookUp(member.substring(0, member.lastIndexOf(':'))).isEmpty())
                 .findFirst();

@@ -1,8 +1,10 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
+import dev.catamaran.server.member.identity.Belonging;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

@@ -1,10 +1,12 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
-import dev.catamaran.server.member.ReportJson.Report;
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.report.ReportJson.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,13 @@ import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.MemberEvidence.Source;
 import dev.catamaran.judgement.MemberEvidence.State;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberInfo.Kind;
-import dev.catamaran.server.member.MemberRoster.Received;
+import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.report.MemberRoster.Received;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,8 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
+import dev.catamaran.server.member.MemberClient;
 import dev.catamaran.server.member.MemberClient.MemberResponse;
+import dev.catamaran.server.member.MemberInfo;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

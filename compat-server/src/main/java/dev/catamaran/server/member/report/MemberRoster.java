@@ -1,14 +1,19 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberEvidence.Sightings;
 import dev.catamaran.judgement.MemberEvidence.Source;
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.MemberDirectory;
+import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberInfo.Kind;
 import dev.catamaran.server.member.MemberInfo.Reach;
 import dev.catamaran.server.member.MemberInfo.Said;
-import dev.catamaran.server.member.ReportJson.Report;
+import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.identity.SourceAddress;
+import dev.catamaran.server.member.report.ReportJson.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

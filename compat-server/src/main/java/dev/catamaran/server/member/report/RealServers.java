@@ -1,9 +1,10 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.server.member.ReportJson.Report;
-import dev.catamaran.server.member.VersionRule.Neighbour;
+import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.report.ReportJson.Report;
+import dev.catamaran.server.member.report.VersionRule.Neighbour;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

@@ -1,9 +1,14 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.server.member.MemberRoster.Received;
+import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.Membership;
+import dev.catamaran.server.member.RaftPicture;
+import dev.catamaran.server.member.RaftView;
+import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.report.MemberRoster.Received;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;

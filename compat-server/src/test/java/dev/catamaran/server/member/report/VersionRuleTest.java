@@ -1,10 +1,10 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.server.member.VersionRule.Neighbour;
+import dev.catamaran.server.member.report.VersionRule.Neighbour;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
+import dev.catamaran.server.member.ServerRpc;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.Replies;
 import dev.catamaran.server.rpc.RpcPort;

@@ -1,4 +1,4 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

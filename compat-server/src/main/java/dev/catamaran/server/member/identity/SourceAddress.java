@@ -1,4 +1,4 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.identity;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

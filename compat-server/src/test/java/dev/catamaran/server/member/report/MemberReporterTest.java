@@ -1,9 +1,13 @@
-package dev.catamaran.server.member;
+package dev.catamaran.server.member.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.MemberEvidence.State;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.member.LegacyNeighbour;
+import dev.catamaran.server.member.MemberClient;
+import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.member.Membership;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
