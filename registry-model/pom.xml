@@ -100,7 +100,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Coverage-guided fuzzing of the decoders, on demand: docs/reference/records.md has the command. -->
+    <!-- Coverage-guided fuzzing of the decoders, on demand: docs/testing.md has the command. -->
     <profile>
       <id>fuzz</id>
       <properties>

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Real servers that keep their configurations themselves, in the raft group in which members of
- * ours do not vote (docs/adr/0009): one of three can be replaced, the second is refused, and no
+ * ours do not vote (ADR 0009): one of three can be replaced, the second is refused, and no
  * configuration is lost either way.
  */
 @InSuite(Suite.HANDOVER)

@@ -3,8 +3,8 @@ package dev.catamaran.judgement;
 import java.util.Locale;
 
 /**
- * The rules of the judge by name. {@code docs/reference/decisions.md} tells each with an example
- * and what to do; a test holds the two together.
+ * The rules of the judge by name. {@code docs/reference/decisions.md} gives each one's meaning and
+ * remedy; a test compares the two.
  */
 public enum Rule {
     // moves

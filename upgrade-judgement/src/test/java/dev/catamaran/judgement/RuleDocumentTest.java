@@ -1,78 +1,59 @@
 package dev.catamaran.judgement;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * {@code docs/reference/decisions.md} tells every rule there is, no other, and truly. After a
- * change of the judge's words, {@code -Dcatamaran.rewrite=true} writes the examples anew instead.
+ * Compares the judge with the table in {@code docs/reference/decisions.md}, and with a recorded
+ * example of each reason. After changing a message, {@code -Dcatamaran.rewrite=true} records them
+ * again.
  */
 class RuleDocumentTest {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "decisions.md");
+    private static final Path EXAMPLES = Path.of("src", "test", "resources", "reasons.json");
 
-    /** From here on it tells what members answer without the judge. */
+    /** The table below this heading has the rules that members apply without the judge. */
     private static final String NOT_THE_JUDGES = "## Answers of a member";
 
-    private static final Pattern HEADING = Pattern.compile("^### `([a-z0-9-]+)`$");
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| `([a-z0-9-]+)` \\| [^|]+ \\| [^|]+ \\|$");
 
     @Test
-    void theDocumentTellsEveryRuleAndNoOther() throws IOException {
-        List<String> rules = Stream.of(Rule.values()).map(Rule::id).toList();
-
-        assertThat(new ArrayList<>(sections().keySet())).containsExactlyElementsOf(rules);
-    }
-
-    @ParameterizedTest
-    @EnumSource(Rule.class)
-    void theWorkedExampleIsWhatTheJudgeSays(Rule rule) throws IOException {
-        String example = "```json\n" + RuleExamples.json(RuleExamples.of(rule)) + "```";
-        if (Boolean.getBoolean("catamaran.rewrite")) {
-            rewrite(rule, example);
-        }
-        String section = sections().getOrDefault(rule.id(), "");
-
-        assertThat(section).as("section of %s", rule.id()).contains(example).contains("**Do:** ");
-    }
-
-    private static void rewrite(Rule rule, String example) throws IOException {
+    void theTableGivesEveryRuleAMeaningAndARemedy() throws IOException {
         String text = Files.readString(DOCUMENT);
-        int section = text.indexOf("### `" + rule.id() + "`");
-        int start = text.indexOf("```json", section);
-        int end = text.indexOf("```", start + 3) + 3;
-        Files.writeString(DOCUMENT, text.substring(0, start) + example + text.substring(end));
+        String table = text.substring(0, text.indexOf(NOT_THE_JUDGES));
+
+        assertThat(ROW.matcher(table).results().map(row -> row.group(1)))
+                .containsExactlyElementsOf(Stream.of(Rule.values()).map(Rule::id).toList());
     }
 
-    private static Map<String, String> sections() throws IOException {
-        Map<String, String> sections = new LinkedHashMap<>();
-        String current = "";
-        StringBuilder text = new StringBuilder();
-        List<String> lines = Files.readAllLines(DOCUMENT);
-        for (String line : lines.subList(0, lines.indexOf(NOT_THE_JUDGES))) {
-            Matcher matcher = HEADING.matcher(line);
-            if (matcher.matches() || line.startsWith("## ")) {
-                sections.put(current, text.toString());
-                text.setLength(0);
-                current = matcher.matches() ? matcher.group(1) : "";
-            } else {
-                text.append(line).append('\n');
-            }
+    @Test
+    void theDocumentsExampleIsWhatTheJudgeSays() {
+        assertThat(DOCUMENT).content().contains("```json\n" + example(Rule.STALE_REPORT) + "\n```");
+    }
+
+    @Test
+    void everyReasonIsAsRecorded() throws IOException {
+        String examples =
+                Stream.of(Rule.values())
+                        .map(RuleDocumentTest::example)
+                        .collect(joining(",\n", "[\n", "\n]\n"));
+        if (Boolean.getBoolean("catamaran.rewrite")) {
+            Files.writeString(EXAMPLES, examples);
         }
-        sections.put(current, text.toString());
-        sections.remove("");
-        return sections;
+
+        assertThat(EXAMPLES).hasContent(examples);
+    }
+
+    private static String example(Rule rule) {
+        return RuleExamples.json(RuleExamples.of(rule)).strip();
     }
 }

@@ -6,7 +6,7 @@ import dev.catamaran.judgement.MirrorEvidence.Finding;
 import java.time.Instant;
 import java.util.List;
 
-/** One worked example of every rule, as it stands in the documents. */
+/** One worked example of every rule, for {@link RuleDocumentTest}. */
 final class RuleExamples {
 
     private static final long EPOCH = 7;

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Keeps a new member from taking the place of a real server without which the cluster's
- * configurations could neither be read nor written (docs/adr/0009).
+ * configurations could neither be read nor written (ADR 0009).
  */
 public final class ConfigGroupCheck {
 

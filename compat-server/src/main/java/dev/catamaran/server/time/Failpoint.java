@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 /**
  * Every place at which the mirror, the fence and the switch have just sent or saved something, or
  * are about to. Tests end the process at each of them ({@link Clockwork#reach}); to a server they
- * are nothing. {@code docs/testing.md} lists the same.
+ * are nothing.
  */
 public enum Failpoint {
     MIRROR_ASSIGNED("the mirror has taken an assignment of another epoch, term or direction"),

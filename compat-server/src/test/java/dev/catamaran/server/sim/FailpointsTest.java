@@ -3,11 +3,8 @@ package dev.catamaran.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.server.time.Failpoint;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +27,6 @@ class FailpointsTest {
 
     /** Enough to come so often to the rarest of them. */
     private static final int SEEDS = 60;
-
-    private static final Path PAGE = Path.of("../docs/testing.md");
 
     @TempDir Path folder;
 
@@ -63,17 +58,10 @@ class FailpointsTest {
         assertThat(died).as("deaths at " + point).isEqualTo(DEATHS);
     }
 
-    /** The page that lists them is the one an operator or a reviewer reads. */
     @Test
-    void allAreListed() throws IOException {
-        List<String> listed =
-                Files.readAllLines(PAGE).stream()
-                        .filter(line -> line.startsWith("| `"))
-                        .map(line -> line.substring(3, line.indexOf('`', 3)))
-                        .toList();
-        assertThat(listed)
-                .containsExactlyElementsOf(
-                        Stream.of(Failpoint.values()).map(Failpoint::toString).toList());
-        assertThat(listed).hasSizeGreaterThanOrEqualTo(45);
+    void allAreDescribed() {
+        assertThat(Failpoint.values())
+                .hasSizeGreaterThanOrEqualTo(45)
+                .allSatisfy(point -> assertThat(point.when()).isNotBlank());
     }
 }

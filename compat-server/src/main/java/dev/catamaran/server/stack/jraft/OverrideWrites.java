@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Keeps what operators of real servers have set for single instances from hiding what clients
- * register later. Ours set nothing apart from the registration (docs/adr/0011).
+ * register later. Ours set nothing apart from the registration (ADR 0011).
  */
 final class OverrideWrites {
 

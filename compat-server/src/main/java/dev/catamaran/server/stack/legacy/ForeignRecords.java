@@ -12,9 +12,9 @@ import java.util.TreeMap;
 
 /**
  * Records in a home that no member of ours has written. Ours say in which change they were made
- * (docs/adr/0001); a 1.x server does not, and leaves it out when it writes a record of ours. So
- * what is foreign now and was not before was written by a 1.x server since, unless ours play by the
- * rules of 1.x: then they write as it does.
+ * (ADR 0001); a 1.x server does not, and leaves it out when it writes a record of ours. So what is
+ * foreign now and was not before was written by a 1.x server since, unless ours play by the rules
+ * of 1.x: then they write as it does.
  */
 public final class ForeignRecords {
 
