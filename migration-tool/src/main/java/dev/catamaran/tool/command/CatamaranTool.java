@@ -77,7 +77,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = {
             "",
             "Exit codes: 0 done, 1 failed, 2 wrong usage, 3 refused (nothing changed),",
-            "4 outcome unknown (check before you repeat it).",
+            "4 outcome unknown (check before you repeat it), 5 FINALIZED not confirmed.",
+            "doctor, upgrade check and bridge report exit with 3 if they find something.",
             "",
             "A member is started with: catamaran serve --help"
         })
