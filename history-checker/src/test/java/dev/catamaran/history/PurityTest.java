@@ -20,6 +20,7 @@ class PurityTest {
                     .onlyDependOnClassesThat()
                     .resideInAnyPackage(
                             "dev.catamaran.history",
+                            "dev.catamaran.history.instances",
                             "dev.catamaran.registry.records",
                             "java.lang..",
                             "java.util",

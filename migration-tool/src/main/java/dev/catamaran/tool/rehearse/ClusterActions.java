@@ -3,11 +3,12 @@ package dev.catamaran.tool.rehearse;
 import dev.catamaran.history.Call;
 import dev.catamaran.history.History;
 import dev.catamaran.history.Outcome;
+import dev.catamaran.history.instances.Recording.Outage;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.live.admin.ClusterStatus;
 import dev.catamaran.tool.live.admin.MemberApi;
 import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.rehearse.applications.Outage;
 import dev.catamaran.tool.rehearse.plan.Step;
 import dev.catamaran.tool.rehearse.report.Timeline;
 import java.io.IOException;
@@ -112,7 +113,7 @@ final class ClusterActions {
                 waiting.rest(step.forMs());
             } finally {
                 step.harm().end(member);
-                seen.outage(new Outage(member.address(), fromMs, seen.nowMs() - fromMs));
+                seen.outage(new Outage(member.address(), new Span(fromMs, seen.nowMs())));
             }
         } catch (IOException e) {
             throw new StepFailed(member.address() + " was not to be hurt: " + e.getMessage());

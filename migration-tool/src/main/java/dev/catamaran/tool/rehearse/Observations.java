@@ -1,8 +1,8 @@
 package dev.catamaran.tool.rehearse;
 
+import dev.catamaran.history.instances.Recording.Outage;
 import dev.catamaran.tool.live.admin.ClusterStatus;
 import dev.catamaran.tool.members.MemberProcess;
-import dev.catamaran.tool.rehearse.applications.Outage;
 import dev.catamaran.tool.rehearse.report.MemberReport;
 import dev.catamaran.tool.rehearse.report.Timeline;
 import java.util.ArrayList;

@@ -2,15 +2,17 @@ package dev.catamaran.it.upgrade;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Lifetime.Ending;
+import dev.catamaran.history.instances.Lifetime.Holder;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Host;
+import dev.catamaran.history.instances.Recording.Listing;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosClient;
-import dev.catamaran.it.upgrade.Lifetime.Ending;
-import dev.catamaran.it.upgrade.Lifetime.Holder;
-import dev.catamaran.it.upgrade.Recording.Host;
-import dev.catamaran.it.upgrade.Recording.Listing;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +93,10 @@ final class Applications implements AutoCloseable {
         return client;
     }
 
+    private String consumerName() {
+        return "consumer on client " + version;
+    }
+
     private int majorVersion() {
         return Integer.parseInt(version.substring(0, version.indexOf('.')));
     }
@@ -122,6 +128,9 @@ final class Applications implements AutoCloseable {
 
     /** Subscribes the consumer, and lets short-lived providers come and go. */
     void run(Background background) throws IOException {
+        if (holder == Holder.HEARTBEATS) {
+            recorder.addConsumer1x(consumerName());
+        }
         for (String service : SERVICES) {
             Subscriber subscriber = new Subscriber(service);
             consumer.subscribe(service, subscriber::onEvent);
@@ -152,8 +161,9 @@ final class Applications implements AutoCloseable {
         synchronized void sample() {
             if (hosts != null) {
                 long now = recorder.now();
-                String name = "consumer on client " + version;
-                recorder.add(new Listing(name, Role.CONSUMER, service, new Span(now, now), hosts));
+                recorder.add(
+                        new Listing(
+                                consumerName(), Role.CONSUMER, service, new Span(now, now), hosts));
             }
         }
     }

@@ -3,13 +3,13 @@ package dev.catamaran.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosConfigClient;
 import dev.catamaran.it.upgrade.ConfigRecording.Config;
 import dev.catamaran.it.upgrade.ConfigRecording.Publish;
 import dev.catamaran.it.upgrade.ConfigRecording.Sighting;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,10 +2,11 @@ package dev.catamaran.it.upgrade;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.upgrade.ConfigRecording.Config;
 import dev.catamaran.it.upgrade.ConfigRecording.Publish;
 import dev.catamaran.it.upgrade.ConfigRecording.Sighting;
-import dev.catamaran.it.upgrade.Recording.Span;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,12 +36,12 @@ final class ConfigJudge {
         public String toString() {
             return "%s rule C2: %s got %s of %s, published by %s, at %s"
                     .formatted(
-                            Recording.timeOfDay(publish.call().to()),
+                            NacosLogs.timeOfDay(publish.call().to()),
                             listener,
                             publish.config().value(publish.number()),
                             publish.config().dataId(),
                             publish.publisher(),
-                            Recording.timeOfDay(time));
+                            NacosLogs.timeOfDay(time));
         }
     }
 
@@ -101,7 +102,7 @@ final class ConfigJudge {
                         one ->
                                 "%s rule %s: %s at %s got \"%s\" for %s"
                                         .formatted(
-                                                Recording.timeOfDay(one.time()),
+                                                NacosLogs.timeOfDay(one.time()),
                                                 isOtherKind(one) ? "C3" : "C1",
                                                 one.observer(),
                                                 one.ip(),
@@ -120,7 +121,7 @@ final class ConfigJudge {
                                     all.add(
                                             "%s rule C4: %s could not publish in a quiet period"
                                                     .formatted(
-                                                            Recording.timeOfDay(quiet.from()),
+                                                            NacosLogs.timeOfDay(quiet.from()),
                                                             publisher));
                                 }
                             }

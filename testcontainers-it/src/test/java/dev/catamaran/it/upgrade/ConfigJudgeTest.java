@@ -2,12 +2,13 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Recording.Tenure;
 import dev.catamaran.it.upgrade.ConfigRecording.Config;
 import dev.catamaran.it.upgrade.ConfigRecording.Publish;
 import dev.catamaran.it.upgrade.ConfigRecording.Sighting;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
-import dev.catamaran.it.upgrade.Recording.Tenure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ class ConfigJudgeTest {
     }
 
     private ConfigJudge heardAt(long time) {
+        Recorder recorder = new Recorder();
+        tenures.forEach(recorder::put);
+        quiets.forEach(recorder::addQuiet);
         return new ConfigJudge(
                 new ConfigRecording(
                         publishes,
@@ -38,9 +42,7 @@ class ConfigJudgeTest {
                         List.of(seen(PLAIN, "release 1", time)),
                         outages,
                         100_000),
-                new Recording(
-                        List.of(), List.of(), tenures, List.of(), List.of(), quiets, List.of(),
-                        List.of()));
+                recorder.snapshot(List.of()));
     }
 
     @Test

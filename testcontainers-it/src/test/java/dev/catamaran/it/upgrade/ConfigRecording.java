@@ -1,11 +1,12 @@
 package dev.catamaran.it.upgrade;
 
-import dev.catamaran.it.upgrade.Recording.Span;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Span;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What config clients did and saw in one run, in the time of its {@link Recording}.
+ * What config clients did and saw in one run, in the time of its {@code Recording}.
  *
  * @param listeners since when each client has listened to every config
  * @param events the calls of their listeners

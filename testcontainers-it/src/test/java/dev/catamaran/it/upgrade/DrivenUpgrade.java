@@ -2,6 +2,9 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.Distribution;
 import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.server.MariaDb;
@@ -9,8 +12,6 @@ import dev.catamaran.it.server.NacosCompanion;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.SuppliedNacos;
 import dev.catamaran.it.server.SuppliedServer;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

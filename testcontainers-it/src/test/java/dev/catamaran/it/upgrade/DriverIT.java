@@ -2,12 +2,15 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.history.instances.EphemeralJudge;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Violation;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.MariaDb;
 import dev.catamaran.it.server.SuppliedNacos;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
 import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -124,7 +127,7 @@ class DriverIT {
                     .noneMatch(loss -> loss.cause() == PersistentJudge.Cause.CATAMARAN);
             Span end = recording.quiets().get(recording.quiets().size() - 1);
             assertThat(new EphemeralJudge(recording).disagreements(end))
-                    .noneMatch(violation -> violation.rule() == Violation.Rule.MISSING);
+                    .noneMatch(violation -> violation.note().equals(Violation.LACKS));
             upgrade.configs.assertEveryServerHasTheLastValues();
         }
     }

@@ -3,6 +3,7 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.Observation.time;
 import static java.util.stream.Collectors.toSet;
 
+import dev.catamaran.history.instances.Recording;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.util.ArrayList;
 import java.util.List;

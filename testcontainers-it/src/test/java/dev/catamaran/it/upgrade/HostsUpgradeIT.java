@@ -3,6 +3,7 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.history.instances.Recording;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.upgrade.HostsRun.Setup;

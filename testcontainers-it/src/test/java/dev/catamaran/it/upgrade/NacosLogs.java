@@ -1,11 +1,13 @@
 package dev.catamaran.it.upgrade;
 
-import dev.catamaran.it.upgrade.Recording.Expiry;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Expiry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -28,7 +30,15 @@ final class NacosLogs {
     private static final Pattern ADDRESS = Pattern.compile("\"ip\":\"([^\"]+)\",\"port\":(\\d+)");
     private static final String TIME_FORMAT = "yyyy-MM-dd HH:mm:ss,SSS";
 
+    private static final DateTimeFormatter TIME_OF_DAY =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
+
     private NacosLogs() {}
+
+    /** A time as the servers' logs print it. */
+    static String timeOfDay(long time) {
+        return time >= Recording.NEVER ? "never" : TIME_OF_DAY.format(Instant.ofEpochMilli(time));
+    }
 
     static List<Expiry> expiries(String server, Path logs) throws IOException {
         return lines(logs, "naming-server.log*", MARKER).stream()

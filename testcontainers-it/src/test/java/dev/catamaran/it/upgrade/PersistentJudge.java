@@ -2,10 +2,13 @@ package dev.catamaran.it.upgrade;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.catamaran.it.upgrade.Recording.Listing;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
-import dev.catamaran.it.upgrade.Violation.Rule;
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Listing;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Violation;
+import dev.catamaran.history.instances.Violation.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -117,10 +120,10 @@ final class PersistentJudge {
     }
 
     private Loss loss(Write write, Listing wrong, boolean shownElsewhere) {
-        String subject = (write.present() ? "lacks " : "still has ") + write.instance();
+        String note = write.present() ? Violation.LACKS : "still has";
         return new Loss(
                 cause(write, wrong, shownElsewhere),
-                new Violation(Rule.WRITE_UNDONE, wrong.observer(), subject, wrong.call().from()));
+                Violation.in(wrong, Rule.WRITE_UNDONE, note, write.instance()));
     }
 
     /** {@code wrong} is a Nacos 1.x server's list only if no other list is wrong. */

@@ -2,12 +2,14 @@ package dev.catamaran.it.upgrade;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Lifetime.Ending;
+import dev.catamaran.history.instances.Lifetime.Holder;
+import dev.catamaran.history.instances.Lifetime.Route;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.server.NacosApi;
-import dev.catamaran.it.upgrade.Lifetime.Ending;
-import dev.catamaran.it.upgrade.Lifetime.Holder;
-import dev.catamaran.it.upgrade.Lifetime.Route;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.catamaran.it.upgrade;
 
+import dev.catamaran.history.instances.Recording;
 import java.io.IOException;
 import java.util.regex.Pattern;
 

@@ -1,11 +1,13 @@
 package dev.catamaran.it.upgrade;
 
-import dev.catamaran.it.upgrade.Lifetime.Holder;
-import dev.catamaran.it.upgrade.Recording.Host;
-import dev.catamaran.it.upgrade.Recording.Listing;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
-import dev.catamaran.it.upgrade.Recording.Tenure;
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Lifetime.Holder;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Host;
+import dev.catamaran.history.instances.Recording.Listing;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Recording.Tenure;
 import java.util.stream.Stream;
 
 /** Parts of made-up recordings of one service, for the judges' tests. Times are in seconds. */

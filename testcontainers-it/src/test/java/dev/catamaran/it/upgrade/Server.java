@@ -2,15 +2,16 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Host;
+import dev.catamaran.history.instances.Recording.Listing;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Recording.Tenure;
 import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.server.SuppliedServer;
-import dev.catamaran.it.upgrade.Recording.Host;
-import dev.catamaran.it.upgrade.Recording.Listing;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
-import dev.catamaran.it.upgrade.Recording.Tenure;
 import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.net.ConnectException;

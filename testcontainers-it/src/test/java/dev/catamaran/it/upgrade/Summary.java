@@ -3,10 +3,14 @@ package dev.catamaran.it.upgrade;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.catamaran.it.upgrade.Recording.Host;
-import dev.catamaran.it.upgrade.Recording.Listing;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Violation.Rule;
+import dev.catamaran.history.instances.EphemeralJudge;
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Host;
+import dev.catamaran.history.instances.Recording.Listing;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Violation;
+import dev.catamaran.history.instances.Violation.Rule;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,6 +48,7 @@ final class Summary {
             }
         }
         figures.put("live instances that Nacos expired", "" + judge.falseExpiries().size());
+        figures.put("instances that needed each allowance", judge.allowancesNeeded().toString());
         PersistentJudge persistent = new PersistentJudge(run);
         Map<PersistentJudge.Cause, Long> lost =
                 persistent.losses().stream()
@@ -80,9 +85,9 @@ final class Summary {
     /** For how long observers lacked instances that they had shown, summed over both. */
     long missingMs(Role role) {
         long sum = 0;
-        for (List<Listing> series : judge.series()) {
+        for (List<Listing> series : judge.series(role).toList()) {
             Set<String> shown = new HashSet<>();
-            for (int i = 0; i + 1 < series.size() && series.get(i).role() == role; i++) {
+            for (int i = 0; i + 1 < series.size(); i++) {
                 Listing listing = series.get(i);
                 listing.hosts().forEach(host -> shown.add(host.address()));
                 long missing =

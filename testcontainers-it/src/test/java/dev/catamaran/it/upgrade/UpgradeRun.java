@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.history.instances.EphemeralJudge;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Expiry;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.raft.HomeOf14;
 import dev.catamaran.it.server.Addresses;
 import dev.catamaran.it.server.ClusterPlan;
@@ -11,9 +16,6 @@ import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.server.SuppliedServer;
-import dev.catamaran.it.upgrade.Recording.Expiry;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
 import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -325,7 +327,7 @@ final class UpgradeRun implements AutoCloseable {
     }
 
     void log(String what) {
-        System.out.println(Recording.timeOfDay(recorder.now()) + " " + what);
+        System.out.println(NacosLogs.timeOfDay(recorder.now()) + " " + what);
     }
 
     @Override

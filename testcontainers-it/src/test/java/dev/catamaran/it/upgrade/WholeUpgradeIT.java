@@ -2,6 +2,10 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.history.instances.EphemeralJudge;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Violation;
 import dev.catamaran.it.Distribution;
 import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.report.InSuite;
@@ -16,7 +20,6 @@ import dev.catamaran.it.server.SuppliedNacos;
 import dev.catamaran.it.server.SuppliedServer;
 import dev.catamaran.it.upgrade.PersistentJudge.Cause;
 import dev.catamaran.it.upgrade.PersistentJudge.Loss;
-import dev.catamaran.it.upgrade.Recording.Role;
 import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -226,9 +229,13 @@ class WholeUpgradeIT {
         return violations;
     }
 
+    private static String text(Violation violation) {
+        return violation.text(NacosLogs::timeOfDay);
+    }
+
     static void assertNaming(Recording recording, Path evidence) {
         List<Violation> violations = violations(recording);
-        assertThat(violations.stream().limit(20))
+        assertThat(violations.stream().limit(20).map(WholeUpgradeIT::text))
                 .as("the first of %d violations; all are in %s", violations.size(), evidence)
                 .isEmpty();
         assertThat(new Summary(recording).recoveries(Role.CATAMARAN))
@@ -319,8 +326,8 @@ class WholeUpgradeIT {
         List<String> lines = figureLines(who, new Summary(recording).figures());
         new PersistentJudge(recording)
                 .losses()
-                .forEach(loss -> lines.add("  " + loss.cause() + " " + loss.violation()));
-        violations.forEach(violation -> lines.add(violation.toString()));
+                .forEach(loss -> lines.add("  " + loss.cause() + " " + text(loss.violation())));
+        violations.forEach(violation -> lines.add(text(violation)));
         Files.write(evidence.resolve("result.txt"), lines);
     }
 }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.rehearse.applications;
 
+import dev.catamaran.history.instances.EphemeralJudge;
+import dev.catamaran.history.instances.Recording.Outage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +68,7 @@ public final class Applications implements AutoCloseable {
         if (providers.isBusy()) {
             return Optional.of("a provider is still starting or ending");
         }
-        return new ApplicationJudge(recorder.history(outages))
+        return new EphemeralJudge(recorder.recording(outages))
                 .undecided()
                 .map(which -> "no verdict on " + which);
     }
@@ -78,7 +80,7 @@ public final class Applications implements AutoCloseable {
 
     /** Judges everything up to now. */
     public ApplicationReport report(List<Outage> outages) {
-        return ApplicationReport.of(recorder.history(outages));
+        return ApplicationReport.of(recorder.recording(outages));
     }
 
     @Override

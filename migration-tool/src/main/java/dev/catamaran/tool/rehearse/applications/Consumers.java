@@ -4,7 +4,6 @@ import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -29,7 +28,7 @@ final class Consumers implements AutoCloseable {
     private final Recorder recorder;
     private final MemberApi api = new MemberApi();
     private final ScheduledExecutorService pollers;
-    private final List<ListConsumer> started = new ArrayList<>();
+    private final List<String> started = new ArrayList<>();
 
     Consumers(List<String> members, String group, List<String> services, Recorder recorder) {
         this.members = List.copyOf(members);
@@ -41,51 +40,46 @@ final class Consumers implements AutoCloseable {
 
     void start(Clients clients) throws IOException {
         for (String member : members) {
-            ListConsumer poller = add("the poller of " + member, ListConsumer.Kind.POLLER);
+            String poller = add("the poller of " + member);
             pollers.scheduleWithFixedDelay(
                     () -> poll(poller, member), 0, POLL_EVERY_MS, TimeUnit.MILLISECONDS);
         }
         for (int i = 1; i <= SUBSCRIBERS_PER_GENERATION; i++) {
-            subscribe(
-                    add("1.x subscriber " + i, ListConsumer.Kind.SUBSCRIBER_1X),
-                    clients.connect(Generation.V1));
-            subscribe(
-                    add("2.x subscriber " + i, ListConsumer.Kind.SUBSCRIBER_2X),
-                    clients.connect(Generation.V2));
+            String old = add("1.x subscriber " + i);
+            recorder.addConsumer1x(old);
+            subscribe(old, clients.connect(Generation.V1));
+            subscribe(add("2.x subscriber " + i), clients.connect(Generation.V2));
         }
     }
 
     /** Names a consumer that has no list of some service yet. */
     Optional<String> withoutList() {
-        ApplicationHistory history = recorder.history(List.of());
         for (String service : services) {
-            Map<ListConsumer, List<ReceivedList>> received = history.listsOf(service);
-            for (ListConsumer consumer : started) {
-                if (!received.containsKey(consumer)) {
-                    return Optional.of(consumer.name() + " has no list of " + service);
+            for (String consumer : started) {
+                if (!recorder.hasList(consumer, service)) {
+                    return Optional.of(consumer + " has no list of " + service);
                 }
             }
         }
         return Optional.empty();
     }
 
-    private ListConsumer add(String name, ListConsumer.Kind kind) {
-        ListConsumer consumer = new ListConsumer(name, kind);
+    private String add(String consumer) {
         started.add(consumer);
         return consumer;
     }
 
-    private void subscribe(ListConsumer consumer, NamingClient client) throws IOException {
+    private void subscribe(String consumer, NamingClient client) throws IOException {
         for (String service : services) {
             Retry.run(
-                    consumer.name() + " could not subscribe to " + service,
+                    consumer + " could not subscribe to " + service,
                     () ->
                             client.subscribe(
                                     service, got -> recorder.pushed(consumer, service, got)));
         }
     }
 
-    private void poll(ListConsumer poller, String member) {
+    private void poll(String poller, String member) {
         try {
             for (String service : services) {
                 long requestedMs = recorder.nowMs();

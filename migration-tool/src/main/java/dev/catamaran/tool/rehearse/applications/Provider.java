@@ -1,5 +1,8 @@
 package dev.catamaran.tool.rehearse.applications;
 
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Lifetime.Ending;
+import dev.catamaran.history.instances.Recording.Span;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +24,7 @@ final class Provider {
     private final NamingClient client;
     private final String ip;
     private final Recorder recorder;
-    private final List<InstanceLife> live = new ArrayList<>();
+    private final List<Lifetime> live = new ArrayList<>();
 
     Provider(Generation generation, NamingClient client, String ip, Recorder recorder) {
         this.generation = generation;
@@ -38,11 +41,14 @@ final class Provider {
         for (String service : services) {
             long begunMs = recorder.nowMs();
             Retry.run(describe("register", service), () -> client.register(service, ip, PORT));
-            InstanceLife instance =
-                    new InstanceLife(
-                            service, ip + ":" + PORT, generation, begunMs, recorder.nowMs(), null);
+            Lifetime instance =
+                    Lifetime.registered(
+                            service,
+                            ip + ":" + PORT,
+                            generation.holder(),
+                            new Span(begunMs, recorder.nowMs()));
             live.add(instance);
-            recorder.record(instance);
+            recorder.add(instance);
         }
     }
 
@@ -50,16 +56,18 @@ final class Provider {
     void stop() throws IOException {
         try {
             while (!live.isEmpty()) {
-                InstanceLife instance = live.get(0);
+                Lifetime instance = live.get(0);
                 String service = instance.service();
                 long begunMs = recorder.nowMs();
                 // from the first attempt on the instance is not live, whatever the outcome
-                live.set(0, ended(instance, false, begunMs, begunMs + Retry.LIMIT.toMillis()));
+                live.set(
+                        0,
+                        ended(instance, Ending.CRASHED, begunMs, begunMs + Retry.LIMIT.toMillis()));
                 Retry.run(
                         describe("deregister", service),
                         () -> client.deregister(service, ip, PORT));
                 live.remove(0);
-                ended(instance, true, begunMs, recorder.nowMs());
+                ended(instance, Ending.DEREGISTERED, begunMs, recorder.nowMs());
             }
         } finally {
             die();
@@ -79,15 +87,14 @@ final class Provider {
     }
 
     private void endAll(long begunMs, long doneMs) {
-        for (InstanceLife instance : live) {
-            ended(instance, false, Math.min(begunMs, instance.liveUntilMs()), doneMs);
+        for (Lifetime instance : live) {
+            ended(instance, Ending.CRASHED, Math.min(begunMs, instance.end().from()), doneMs);
         }
     }
 
-    private InstanceLife ended(
-            InstanceLife instance, boolean deregistered, long begunMs, long doneMs) {
-        InstanceLife ended = instance.ended(new InstanceLife.End(deregistered, begunMs, doneMs));
-        recorder.record(ended);
+    private Lifetime ended(Lifetime instance, Ending how, long begunMs, long doneMs) {
+        Lifetime ended = instance.ended(how, new Span(begunMs, doneMs));
+        recorder.add(ended);
         return ended;
     }
 

@@ -1,19 +1,26 @@
 package dev.catamaran.tool.rehearse.applications;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Host;
+import dev.catamaran.history.instances.Recording.Listing;
+import dev.catamaran.history.instances.Recording.Outage;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.RecordingBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Collects the history from the threads of all providers and consumers. */
-final class Recorder {
+/** Collects what all providers do and all consumers see. */
+final class Recorder extends RecordingBuilder {
 
     private final LongSupplier clockMs;
-    private final Map<String, InstanceLife> instances = new LinkedHashMap<>();
-    private final List<ReceivedList> lists = new ArrayList<>();
+    private final Set<List<String>> received = ConcurrentHashMap.newKeySet();
 
     Recorder(LongSupplier clockMs) {
+        super(true);
         this.clockMs = clockMs;
     }
 
@@ -21,22 +28,30 @@ final class Recorder {
         return clockMs.getAsLong();
     }
 
-    /** Adds an instance, or replaces what was known of it. */
-    synchronized void record(InstanceLife instance) {
-        instances.put(instance.name(), instance);
-    }
-
-    synchronized void pushed(ListConsumer consumer, String service, Map<String, Boolean> health) {
+    synchronized void pushed(String subscriber, String service, Map<String, Boolean> health) {
         long nowMs = nowMs();
-        lists.add(new ReceivedList(consumer, service, nowMs, nowMs, health));
+        add(subscriber, Role.CONSUMER, service, new Span(nowMs, nowMs), health);
     }
 
-    synchronized void polled(
-            ListConsumer consumer, String service, long requestedMs, Map<String, Boolean> health) {
-        lists.add(new ReceivedList(consumer, service, requestedMs, nowMs(), health));
+    void polled(String poller, String service, long requestedMs, Map<String, Boolean> health) {
+        add(poller, Role.CATAMARAN, service, new Span(requestedMs, nowMs()), health);
     }
 
-    synchronized ApplicationHistory history(List<Outage> outages) {
-        return new ApplicationHistory(List.copyOf(instances.values()), lists, outages, nowMs());
+    private void add(
+            String observer, Role role, String service, Span call, Map<String, Boolean> health) {
+        List<Host> hosts =
+                health.entrySet().stream()
+                        .map(one -> new Host(one.getKey(), one.getValue()))
+                        .toList();
+        add(new Listing(observer, role, service, call, hosts));
+        received.add(List.of(observer, service));
+    }
+
+    boolean hasList(String observer, String service) {
+        return received.contains(List.of(observer, service));
+    }
+
+    synchronized Recording recording(List<Outage> outages) {
+        return build(nowMs(), List.of(), outages);
     }
 }

@@ -1,7 +1,7 @@
 /**
  * The applications of a rehearsal: providers that register ephemeral instances through the Nacos
- * 1.x and 2.x clients, consumers that watch them, and a pure judge of what the consumers saw. All
- * times are milliseconds since the rehearsal began.
+ * 1.x and 2.x clients, consumers that watch them, and the report of what they saw. All times are
+ * milliseconds since the rehearsal began.
  */
 @NullMarked
 package dev.catamaran.tool.rehearse.applications;

@@ -2,9 +2,11 @@ package dev.catamaran.tool.rehearse.report;
 
 import dev.catamaran.history.Counts;
 import dev.catamaran.history.Finding;
+import dev.catamaran.history.instances.Allowance;
 import dev.catamaran.tool.rehearse.applications.ApplicationFinding;
 import dev.catamaran.tool.rehearse.applications.ApplicationReport;
 import java.util.Locale;
+import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,7 +17,8 @@ public final class JsonReport {
     /** A loss shows its pattern in its first hundred. */
     private static final int MAX_FINDINGS = 100;
 
-    record ApplicationCounts(long instances, long missed, long stale) {}
+    record ApplicationCounts(
+            long instances, long missed, long stale, Map<Allowance, Long> allowances) {}
 
     private JsonReport() {}
 
@@ -43,7 +46,10 @@ public final class JsonReport {
         json.putPOJO(
                 "applications",
                 new ApplicationCounts(
-                        applications.instances(), applications.missed(), applications.stale()));
+                        applications.instances(),
+                        applications.missed(),
+                        applications.stale(),
+                        applications.allowances()));
         ArrayNode steps = json.putArray("steps");
         report.steps().forEach(step -> putStep(steps.addObject(), step));
         ArrayNode members = json.putArray("members");

@@ -120,6 +120,9 @@ public final class TextReport {
                                 applications.died(),
                                 applications.missed(),
                                 applications.stale()));
+        if (!applications.allowances().isEmpty()) {
+            line(text, "allowances  instances that needed each: " + applications.allowances());
+        }
         found(text, applications.findings().stream().map(ApplicationFinding::text).toList());
     }
 

@@ -21,7 +21,9 @@ class ReportFormsTest {
 
         JsonNode json = JsonMapper.shared().readTree(JsonReport.of(report));
         assertThat(json.path("applications").toString())
-                .isEqualTo("{\"instances\":230,\"missed\":1,\"stale\":1}");
+                .isEqualTo(
+                        "{\"instances\":230,\"missed\":1,\"stale\":1,"
+                                + "\"allowances\":{\"CONSUMER_POLL\":4}}");
         assertThat(json.path("findings").toString()).contains(finding);
         assertThat(TextReport.of(report)).contains("missed 1, stale 1", finding);
         assertThat(page(report)).contains(finding, "MISSED &lt;a&gt;");
@@ -75,6 +77,7 @@ class ReportFormsTest {
                         phantom 0; late effects 0
                         ephemeral   230 instances, of which 10 stopped and 20 died; \
                         missed 0, stale 0
+                        allowances  instances that needed each: {CONSUMER_POLL=4}
 
                         PASSED: all is there
                         """);

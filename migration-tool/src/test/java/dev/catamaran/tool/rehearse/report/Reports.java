@@ -2,6 +2,7 @@ package dev.catamaran.tool.rehearse.report;
 
 import dev.catamaran.history.Counts;
 import dev.catamaran.history.Finding;
+import dev.catamaran.history.instances.Allowance;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.rehearse.applications.ApplicationFinding;
@@ -9,6 +10,7 @@ import dev.catamaran.tool.rehearse.applications.ApplicationFinding.Kind;
 import dev.catamaran.tool.rehearse.applications.ApplicationReport;
 import dev.catamaran.tool.rehearse.applications.VisibilitySample;
 import java.util.List;
+import java.util.Map;
 
 /** Two small reports: one of a rehearsal that went well, one that lost a record. */
 final class Reports {
@@ -108,6 +110,7 @@ final class Reports {
                         10,
                         20,
                         consumed,
+                        Map.of(Allowance.CONSUMER_POLL, 4L),
                         List.of(
                                 new VisibilitySample(0, 200, 200, 200),
                                 new VisibilitySample(8_300, 200, 100, 150))),

@@ -2,43 +2,63 @@ package dev.catamaran.tool.rehearse.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.rehearse.applications.InstanceLife.End;
-import dev.catamaran.tool.rehearse.applications.ListConsumer.Kind;
+import dev.catamaran.history.instances.EphemeralJudge;
+import dev.catamaran.history.instances.Lifetime;
+import dev.catamaran.history.instances.Lifetime.Ending;
+import dev.catamaran.history.instances.Lifetime.Holder;
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.history.instances.Recording.Outage;
+import dev.catamaran.history.instances.Recording.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ApplicationJudgeTest {
+class ApplicationReportTest {
 
     private static final String ADDRESS = "127.78.0.1:8080";
     private static final Map<String, Boolean> HEALTHY = Map.of(ADDRESS, true);
     private static final Map<String, Boolean> UNHEALTHY = Map.of(ADDRESS, false);
     private static final Map<String, Boolean> ABSENT = Map.of();
-    private static final ListConsumer V1 = new ListConsumer("old", Kind.SUBSCRIBER_1X);
-    private static final ListConsumer V2 = new ListConsumer("new", Kind.SUBSCRIBER_2X);
-    private static final ListConsumer POLLER = new ListConsumer("poller", Kind.POLLER);
+    private static final String V1 = "old";
+    private static final String V2 = "new";
+    private static final String POLLER = "poller";
 
-    private final List<ReceivedList> lists = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
-    private InstanceLife instance =
-            new InstanceLife("orders", ADDRESS, Generation.V1, 9_900, 10_000, null);
+    private long nowMs;
+    private final Recorder recorder = new Recorder(() -> nowMs);
 
-    private void got(ListConsumer consumer, long atMs, Map<String, Boolean> health) {
-        lists.add(new ReceivedList(consumer, "orders", atMs, atMs, health));
+    @BeforeEach
+    void oneInstance() {
+        recorder.addConsumer1x(V1);
+        recorder.add(
+                Lifetime.registered("orders", ADDRESS, Holder.HEARTBEATS, new Span(9_900, 10_000)));
+    }
+
+    private void got(String consumer, long atMs, Map<String, Boolean> health) {
+        nowMs = atMs;
+        if (consumer.equals(POLLER)) {
+            recorder.polled(consumer, "orders", atMs, health);
+        } else {
+            recorder.pushed(consumer, "orders", health);
+        }
     }
 
     private void ends(boolean deregistered, long atMs) {
-        instance = instance.ended(new End(deregistered, atMs - 100, atMs));
+        Ending how = deregistered ? Ending.DEREGISTERED : Ending.CRASHED;
+        recorder.update(ADDRESS, one -> one.ended(how, new Span(atMs - 100, atMs)));
     }
 
-    private ApplicationHistory until(long endMs) {
-        return new ApplicationHistory(List.of(instance), lists, outages, endMs);
+    private Recording until(long endMs) {
+        nowMs = endMs;
+        return recorder.recording(outages);
     }
 
     private List<String> findings() {
-        return new ApplicationJudge(until(300_000))
-                .findings().stream().map(ApplicationFinding::text).toList();
+        return ApplicationReport.of(until(300_000)).findings().stream()
+                .map(ApplicationFinding::text)
+                .toList();
     }
 
     @Test
@@ -143,7 +163,8 @@ class ApplicationJudgeTest {
         got(POLLER, 9_000, ABSENT);
         got(POLLER, 30_000, HEALTHY);
         ends(true, 50_000);
-        lists.add(new ReceivedList(POLLER, "orders", 49_000, 60_000, HEALTHY));
+        nowMs = 60_000;
+        recorder.polled(POLLER, "orders", 49_000, HEALTHY);
 
         assertThat(findings()).isEmpty();
     }
@@ -151,7 +172,8 @@ class ApplicationJudgeTest {
     @Test
     void theSameAddressInAnotherServiceIsAnotherInstance() {
         got(V2, 10_100, HEALTHY);
-        lists.add(new ReceivedList(V2, "stock", 40_000, 40_000, ABSENT));
+        nowMs = 40_000;
+        recorder.pushed(V2, "stock", ABSENT);
 
         assertThat(findings()).isEmpty();
     }
@@ -161,13 +183,13 @@ class ApplicationJudgeTest {
         got(V2, 10_100, HEALTHY);
         ends(false, 50_000);
 
-        assertThat(new ApplicationJudge(until(83_000)).undecided()).isPresent();
-        assertThat(new ApplicationJudge(until(83_000)).findings()).isEmpty();
-        assertThat(new ApplicationJudge(until(83_001)).undecided()).isEmpty();
-        assertThat(new ApplicationJudge(until(83_001)).findings()).hasSize(1);
+        assertThat(new EphemeralJudge(until(83_000)).undecided()).isPresent();
+        assertThat(new EphemeralJudge(until(83_000)).violations()).isEmpty();
+        assertThat(new EphemeralJudge(until(83_001)).undecided()).isEmpty();
+        assertThat(new EphemeralJudge(until(83_001)).violations()).hasSize(1);
 
         got(V2, 80_000, ABSENT);
-        assertThat(new ApplicationJudge(until(80_000)).undecided()).isEmpty();
+        assertThat(new EphemeralJudge(until(80_000)).undecided()).isEmpty();
     }
 
     @Test

@@ -1,22 +1,25 @@
-package dev.catamaran.it.upgrade;
+package dev.catamaran.history.instances;
 
-import static dev.catamaran.it.upgrade.Recordings.at;
-import static dev.catamaran.it.upgrade.Recordings.list;
-import static dev.catamaran.it.upgrade.Recordings.ms;
-import static dev.catamaran.it.upgrade.Recordings.registered;
-import static dev.catamaran.it.upgrade.Recordings.running;
-import static dev.catamaran.it.upgrade.Recordings.span;
-import static dev.catamaran.it.upgrade.Recordings.stopped;
+import static dev.catamaran.history.instances.Recordings.at;
+import static dev.catamaran.history.instances.Recordings.list;
+import static dev.catamaran.history.instances.Recordings.ms;
+import static dev.catamaran.history.instances.Recordings.registered;
+import static dev.catamaran.history.instances.Recordings.running;
+import static dev.catamaran.history.instances.Recordings.span;
+import static dev.catamaran.history.instances.Recordings.stopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.it.upgrade.Lifetime.Ending;
-import dev.catamaran.it.upgrade.Lifetime.Holder;
-import dev.catamaran.it.upgrade.Recording.Expiry;
-import dev.catamaran.it.upgrade.Recording.Role;
-import dev.catamaran.it.upgrade.Recording.Span;
-import dev.catamaran.it.upgrade.Violation.Rule;
+import dev.catamaran.history.instances.Lifetime.Ending;
+import dev.catamaran.history.instances.Lifetime.Holder;
+import dev.catamaran.history.instances.Recording.Expiry;
+import dev.catamaran.history.instances.Recording.Outage;
+import dev.catamaran.history.instances.Recording.Role;
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Violation.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EphemeralJudgeTest {
 
-    private final Recorder recorder = new Recorder();
+    private final RecordingBuilder recorder = new RecordingBuilder(false);
     private final List<Expiry> expiries = new ArrayList<>();
 
     @BeforeEach
@@ -38,9 +41,16 @@ class EphemeralJudgeTest {
         recorder.add(list(Role.CATAMARAN, at(second), addresses));
     }
 
+    private void consumer(double second, String... addresses) {
+        recorder.add(list(Role.CONSUMER, at(second), addresses));
+    }
+
+    private EphemeralJudge judge() {
+        return new EphemeralJudge(recorder.build(0, expiries, List.of()));
+    }
+
     private List<Rule> broken() {
-        return new EphemeralJudge(recorder.snapshot(expiries))
-                .violations().stream().map(Violation::rule).toList();
+        return judge().violations().stream().map(Violation::rule).toList();
     }
 
     @Test
@@ -109,6 +119,8 @@ class EphemeralJudgeTest {
         "HEARTBEATS, CRASHED, 2.x joins after a long step, 90",
         "HEARTBEATS, DEREGISTERED, 2.x loads its snapshot, 70",
         "HEARTBEATS, DEREGISTERED, 2.x loads its snapshot later, 19",
+        "HEARTBEATS, CRASHED, endless steps, 151",
+        "HEARTBEATS, CRASHED, nacos paused for ever, 250",
         "CONNECTION, CRASHED, alone, 6",
         "CONNECTION, CRASHED, nacos paused, 6",
         "CONNECTION, CRASHED, step, 36",
@@ -135,6 +147,10 @@ class EphemeralJudgeTest {
             case "nacos after a step" -> recorder.addStep(span(60, 75));
             case "step", "nacos before a step" -> recorder.addStep(span(103, 120));
             case "nacos paused" -> recorder.addPause(span(90, 160));
+            case "nacos paused for ever" -> recorder.addPause(span(90, 9_000));
+            case "endless steps" ->
+                    IntStream.range(0, 50)
+                            .forEach(i -> recorder.addStep(span(103 + 20 * i, 120 + 20 * i)));
             case "2.x joins after a long step" -> {
                 recorder.put(running(Role.NACOS_2, 0));
                 recorder.addStep(span(103, 150));
@@ -180,6 +196,7 @@ class EphemeralJudgeTest {
 
     @Test
     void consumersMustAgreeTenSecondsIntoQuietAndNacosAtItsEnd() {
+        arrange("nacos");
         recorder.addQuiet(span(200, 230));
         recorder.add(list(Role.CONSUMER, at(209), "a"));
         recorder.add(list(Role.NACOS_1, at(220), "a"));
@@ -193,6 +210,7 @@ class EphemeralJudgeTest {
 
     @Test
     void aConsumerMustHaveDroppedTheDeadAfterQuiet() {
+        arrange("nacos");
         recorder.update("b", one -> one.ended(Ending.CRASHED, at(150)));
         recorder.addQuiet(span(200, 230));
         recorder.add(list(Role.CONSUMER, at(211), "a", "b!"));
@@ -211,25 +229,92 @@ class EphemeralJudgeTest {
     }
 
     @Test
-    void theTimeForWhichAConsumerLackedInstancesIsSummed() {
-        recorder.add(list(Role.CONSUMER, at(200), "a", "b"));
-        recorder.add(list(Role.CONSUMER, at(201), "a!"));
-        recorder.add(list(Role.CONSUMER, at(204), "a"));
-        recorder.add(list(Role.CONSUMER, at(205), "a", "b"));
+    void amongMembersAConsumerMayNotLoseAnInstanceEvenDuringAStep() {
+        recorder.addStep(span(190, 210));
+        consumer(199, "a", "b");
+        consumer(200, "a");
+        consumer(200.001, "a", "b");
 
-        assertThat(new Summary(recorder.snapshot(expiries)).missingMs(Role.CONSUMER))
-                .isEqualTo(7_000);
+        assertThat(broken()).containsExactly(Rule.MISSING);
     }
 
     @Test
-    void anExpiryIsReadFromTheLogOfNacos() {
-        String line =
-                "2026-01-02 03:04:05,678 INFO [AUTO-DELETE-IP] service: DEFAULT_GROUP@@orders, ip:"
-                        + " {\"instanceId\":\"x\",\"ip\":\"127.0.0.2\",\"port\":80,\"weight\":1.0}";
+    void besideNacosEachGapOfAConsumerIsCountedAndHasACeiling() {
+        arrange("nacos");
+        consumer(199, "a", "b");
+        consumer(200, "a");
+        consumer(265, "a", "b");
+        consumer(300, "a");
+        consumer(364, "a", "b!");
+        assertThat(broken()).isEmpty();
+        assertThat(judge().allowancesNeeded()).isEqualTo(Map.of(Allowance.SERVED_BY_NACOS, 1L));
 
-        Expiry expiry = NacosLogs.expiry("nacos", line).orElseThrow();
+        consumer(365, "a");
+        assertThat(broken()).containsExactly(Rule.MISSING);
+    }
 
-        assertThat(expiry.address()).isEqualTo("127.0.0.2:80");
-        assertThat(Recording.timeOfDay(expiry.time())).isEqualTo("03:04:05.678");
+    @Test
+    void nacosExcusesNothingOnceConsumersHaveHadTimeToLeaveIt() {
+        recorder.put(stopped(Role.NACOS_1, 200));
+        consumer(220, "a");
+        consumer(221, "a", "b");
+        assertThat(broken()).isEmpty();
+
+        consumer(222, "a");
+        assertThat(broken()).containsExactly(Rule.MISSING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alone, 33", "nacos, 107"})
+    void aConsumerDropsTheDeadInTime(String setting, double limit) {
+        arrange(setting);
+        recorder.update("b", one -> one.ended(Ending.CRASHED, at(200)));
+        consumer(199, "a", "b");
+        consumer(200 + limit - 0.01, "a", "b");
+        assertThat(broken()).isEmpty();
+
+        consumer(200 + limit + 0.01, "a");
+        assertThat(broken()).containsExactly(Rule.STALE);
+    }
+
+    @Test
+    void aConsumerMayLackWhatIsSwitchedOffAndGetsItBackInTime() {
+        recorder.update("b", one -> one.switched(at(200), at(300)));
+        consumer(199, "a", "b");
+        consumer(200.5, "a");
+        consumer(302.9, "a");
+        assertThat(broken()).isEmpty();
+
+        consumer(303.1, "a", "b");
+        assertThat(broken()).containsExactly(Rule.MISSING);
+    }
+
+    @Test
+    void anAllowanceIsCountedOncePerInstanceAndOnlyIfItWasNeeded() {
+        arrange("nacos paused");
+        recorder.update("a", one -> one.ended(Ending.CRASHED, at(110)));
+        member(102, "a");
+        member(104, "a", "b");
+        member(149, "a", "b");
+        assertThat(judge().allowancesNeeded()).isEqualTo(Map.of(Allowance.BESIDE_NACOS, 1L));
+
+        member(160, "a", "b");
+        member(161, "a", "b");
+        assertThat(broken()).isEmpty();
+        assertThat(judge().allowancesNeeded())
+                .isEqualTo(Map.of(Allowance.BESIDE_NACOS, 1L, Allowance.CHECKS_PAUSED, 1L));
+    }
+
+    @Test
+    void aMemberThatIsKilledMayForgetAWriteUntilTheClientRepeatsIt() {
+        member(100.1, "a", "b");
+        member(105, "a");
+        List<Outage> kill = List.of(Outage.killed("member", ms(100.2)));
+        assertThat(new EphemeralJudge(recorder.build(0, expiries, kill)).violations()).isEmpty();
+
+        member(110.2, "a");
+        assertThat(new EphemeralJudge(recorder.build(0, expiries, kill)).violations())
+                .extracting(Violation::rule)
+                .containsExactly(Rule.MISSING);
     }
 }

@@ -1,16 +1,18 @@
-package dev.catamaran.it.upgrade;
+package dev.catamaran.history.instances;
 
-import dev.catamaran.it.upgrade.Recording.Span;
+import dev.catamaran.history.instances.Recording.Span;
+import java.util.function.LongFunction;
 
 /**
- * What the owner of one instance did. An address is registered once and never used again.
+ * What the owner of one instance did. An address is registered once in a service and never used
+ * again.
  *
  * @param registration the call; it ends at {@link Recording#NEVER} unless it was acknowledged
  * @param end the deregistration, likewise, or the application's death
  * @param switchOff an operator's call that disabled the instance
  * @param switchOn an operator's call that enabled it again
  */
-record Lifetime(
+public record Lifetime(
         String service,
         String address,
         Holder holder,
@@ -22,13 +24,13 @@ record Lifetime(
         Route route) {
 
     /** What keeps an instance registered. */
-    enum Holder {
+    public enum Holder {
         HEARTBEATS,
         CONNECTION,
         PERSISTENT
     }
 
-    enum Ending {
+    public enum Ending {
         NONE,
         DEREGISTERED,
         /** The process ended: its heartbeats stop and its connection is closed. */
@@ -38,11 +40,11 @@ record Lifetime(
     }
 
     /** Which of the two writes of a persistent instance were sent to a Nacos 1.x server. */
-    record Route(boolean registeredAtNacos1, boolean deregisteredAtNacos1) {
-        static final Route UNKNOWN = new Route(false, false);
+    public record Route(boolean registeredAtNacos1, boolean deregisteredAtNacos1) {
+        public static final Route UNKNOWN = new Route(false, false);
     }
 
-    static Lifetime registered(String service, String address, Holder holder, Span call) {
+    public static Lifetime registered(String service, String address, Holder holder, Span call) {
         return new Lifetime(
                 service,
                 address,
@@ -55,39 +57,41 @@ record Lifetime(
                 Route.UNKNOWN);
     }
 
-    Lifetime ended(Ending how, Span when) {
+    public Lifetime ended(Ending how, Span when) {
         return new Lifetime(
                 service, address, holder, registration, how, when, switchOff, switchOn, route);
     }
 
-    Lifetime switched(Span off, Span on) {
+    public Lifetime switched(Span off, Span on) {
         return new Lifetime(service, address, holder, registration, ending, end, off, on, route);
     }
 
-    Lifetime routed(Route by) {
+    public Lifetime routed(Route by) {
         return new Lifetime(
                 service, address, holder, registration, ending, end, switchOff, switchOn, by);
     }
 
-    boolean isEphemeral() {
+    public boolean isEphemeral() {
         return holder != Holder.PERSISTENT;
     }
 
     /** Whether it was acknowledged before this span and nothing began to end it during it. */
-    boolean isLiveDuring(Span span) {
+    public boolean isLiveDuring(Span span) {
         return registration.to() <= span.from() && span.to() < end.from();
     }
 
-    @Override
-    public String toString() {
-        return "%s of %s (%s, registered %s%s)"
+    /** Tells it from every other instance. */
+    public String name() {
+        return address + " of " + service;
+    }
+
+    /** The instance and its life, with times as {@code clock} prints them. */
+    public String text(LongFunction<String> clock) {
+        return "%s (%s, registered %s%s)"
                 .formatted(
-                        address,
-                        service,
+                        name(),
                         holder,
-                        Recording.timeOfDay(registration.to()),
-                        ending == Ending.NONE
-                                ? ""
-                                : ", " + ending + " " + Recording.timeOfDay(end.from()));
+                        clock.apply(registration.to()),
+                        ending == Ending.NONE ? "" : ", " + ending + " " + clock.apply(end.from()));
     }
 }
