@@ -169,16 +169,15 @@ final class DrivenUpgrade implements AutoCloseable {
         pausedSince = paused ? Math.min(pausedSince, now) : Recording.NEVER;
     }
 
-    /** The Nacos 1.x servers that say that their checks are off. */
+    /** The servers that say that their checks are off. */
     List<String> pausedServers() {
         List<String> paused = new ArrayList<>();
         for (Server server : run.servers()) {
             try {
-                if (server.role() == Role.NACOS_1
-                        && server.api()
-                                .get("/v1/ns/operator/switches", Map.of())
-                                .text()
-                                .contains("\"healthCheckEnabled\":false")) {
+                if (server.api()
+                        .get("/v1/ns/operator/switches", Map.of())
+                        .text()
+                        .contains("\"healthCheckEnabled\":false")) {
                     paused.add(server.name());
                 }
             } catch (IOException down) {
