@@ -331,7 +331,11 @@ public final class Journal implements AutoCloseable {
     void fenced(Claim claim, FencedWork work) throws JournalException, LostClaimException {
         RetryPolicy<Object> whileLost =
                 RetryPolicy.builder()
-                        .handleIf(e -> e instanceof SQLException && !claim.isReleased() && isLost())
+                        .handleIf(
+                                e ->
+                                        e instanceof SQLException sql
+                                                && !claim.isReleased()
+                                                && mayRetryAfter(sql))
                         .withDelay(Duration.ofMillis(Math.max(1, leaseMs / 60)))
                         .withMaxDuration(Duration.ofMillis(Math.max(2, leaseMs / 2)))
                         .withMaxAttempts(-1)
@@ -349,8 +353,8 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private synchronized boolean isLost() {
-        return database.isLost();
+    private synchronized boolean mayRetryAfter(SQLException failure) {
+        return database.mayRetryAfter(failure);
     }
 
     /** Returns false if the claim no longer stands. */

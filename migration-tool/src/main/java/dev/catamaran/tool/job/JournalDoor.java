@@ -34,6 +34,7 @@ final class JournalDoor {
                     ErrorCode.DATABASE_ALREADY_OPEN_1,
                     ErrorCode.ERROR_OPENING_DATABASE_1,
                     ErrorCode.DATABASE_IS_CLOSED,
+                    ErrorCode.DATABASE_CALLED_AT_SHUTDOWN,
                     ErrorCode.CONNECTION_BROKEN_1);
 
     private static final RetryPolicy<Object> WHILE_BUSY =
@@ -58,6 +59,26 @@ final class JournalDoor {
         return patiently(place, () -> enter(place));
     }
 
+    /** Connects to a journal that was open before, waiting for a file like {@link #open}. */
+    static Connection reconnect(JournalPlace place) throws SQLException {
+        if (place.database() != Database.H2) {
+            return place.connect();
+        }
+        try {
+            return patiently(place, () -> connect(place));
+        } catch (JournalException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
+    }
+
+    private static Connection connect(JournalPlace place) throws JournalException {
+        try {
+            return place.connect();
+        } catch (SQLException | DbException e) {
+            throw unusable(place, e);
+        }
+    }
+
     /** Commands that begin at the same time take turns at the file. */
     private static synchronized <T> T patiently(JournalPlace place, CheckedSupplier<T> opening)
             throws JournalException {
@@ -78,7 +99,7 @@ final class JournalDoor {
         }
     }
 
-    private static boolean isBusy(Throwable failure) {
+    static boolean isBusy(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             boolean busy =
                     cause instanceof SQLException sql
