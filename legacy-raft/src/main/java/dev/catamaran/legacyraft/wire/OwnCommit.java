@@ -79,7 +79,7 @@ final class OwnCommit {
                 known = addChange(changes);
             } else if (field.equals(CommitForm.MORE) && token == JsonToken.START_ARRAY) {
                 known = !changes.isEmpty() && addMore(changes);
-            } else if (field.equals("source")) {
+            } else if (field.equals("source") && token == JsonToken.START_OBJECT) {
                 source = Optional.of(PeerForm.read(Text.parse(cutOut(), "source"), "source"));
             } else {
                 parser.skipChildren();
@@ -123,16 +123,14 @@ final class OwnCommit {
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String field = parser.currentName();
             JsonToken token = parser.nextToken();
+            if (!isExpected(field, token)) {
+                return false;
+            }
             switch (field) {
                 case "key" -> key = parser.getString();
                 case "timestamp" -> timestamp = CommitForm.counted(parser.getLongValue());
                 case PeerForm.EXTENSION -> own = Optional.of(Text.parse(cutOut(), "datum"));
-                case "value" -> {
-                    if (token != JsonToken.START_OBJECT) {
-                        return false;
-                    }
-                    value = cutOut();
-                }
+                case "value" -> value = cutOut();
                 default -> parser.skipChildren();
             }
         }
@@ -141,6 +139,16 @@ final class OwnCommit {
         }
         changes.add(change(LegacyKey.parse(key).orThrow().text(), value, timestamp, own.get()));
         return true;
+    }
+
+    /** Reading a value as another type would leave the parser in the middle of it. */
+    private static boolean isExpected(String field, JsonToken token) {
+        return switch (field) {
+            case "key" -> token == JsonToken.VALUE_STRING;
+            case "timestamp" -> token == JsonToken.VALUE_NUMBER_INT;
+            case "value", PeerForm.EXTENSION -> token == JsonToken.START_OBJECT;
+            default -> true;
+        };
     }
 
     /** The text of the object that begins here. */

@@ -64,6 +64,16 @@ class OwnCommitTest {
     }
 
     @Test
+    void aKeyThatIsNoTextIsRefused() {
+        for (String key : List.of("[[[1]]]", "{}", "null")) {
+            String body = text(put("{}", 18)).replace('"' + KEY + '"', key);
+
+            assertThat(CommitForm.decodePut(body.getBytes(StandardCharsets.UTF_8)).value())
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void whatNobodyMaySendIsRefused() {
         String strange = text(put("{}", 18)).replace(KEY, "../../etc/passwd");
         String endless =

@@ -63,13 +63,17 @@ final class DatumCodec {
     }
 
     /**
-     * Reads a JSON object.
+     * Reads the JSON object of a request, within the limit that Distro has over gRPC.
      *
-     * @throws DecodeException if the body is none
+     * @throws DecodeException if the body is none, or has too many values
      */
     static JsonNode object(byte[] body) {
+        return object(DistroMessage.JSON, body);
+    }
+
+    private static JsonNode object(JsonMapper mapper, byte[] body) {
         try {
-            JsonNode tree = JSON.readTree(body);
+            JsonNode tree = mapper.readTree(body);
             if (tree.isObject()) {
                 return tree;
             }
@@ -79,14 +83,19 @@ final class DatumCodec {
         throw new DecodeException("is not a JSON object", "body");
     }
 
+    /** Reads an answer that this member has asked for, which may hold all instances. */
+    static Map<ServiceKey, Collection<InstanceRecord>> decode(byte[] body) {
+        return decode(object(JSON, body));
+    }
+
     /**
      * Reads a map of datums. Nacos 1.3 and older answer an unknown key with null, which is skipped.
      *
      * @throws DecodeException naming the datum and field that are wrong
      */
-    static Map<ServiceKey, Collection<InstanceRecord>> decode(byte[] body) {
+    static Map<ServiceKey, Collection<InstanceRecord>> decode(JsonNode datums) {
         Map<ServiceKey, Collection<InstanceRecord>> lists = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> datum : object(body).properties()) {
+        for (Map.Entry<String, JsonNode> datum : datums.properties()) {
             if (datum.getValue().isNull()) {
                 continue;
             }

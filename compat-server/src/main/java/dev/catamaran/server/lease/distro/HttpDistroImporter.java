@@ -70,7 +70,8 @@ public final class HttpDistroImporter implements LeaseNode.Adapter {
      * @throws DecodeException if it is malformed; nothing was changed then
      */
     public int receive(byte[] body) {
-        Map<ServiceKey, Collection<InstanceRecord>> lists = DatumCodec.decode(body);
+        Map<ServiceKey, Collection<InstanceRecord>> lists =
+                DatumCodec.decode(DatumCodec.object(body));
         Topology now = topology.get();
         Map<Topology.Server, List<ServiceKey>> doubtful = new LinkedHashMap<>();
         lists.forEach(

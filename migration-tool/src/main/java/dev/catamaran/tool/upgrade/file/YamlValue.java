@@ -68,6 +68,12 @@ record YamlValue(String file, int line, String key, Node node) {
                                     e.getCodePoint()));
         } catch (YAMLException e) {
             throw new InvalidFileException(file + " cannot be read as YAML: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            // SnakeYAML does not check the range of an escape such as \U99999999
+            throw new InvalidFileException(
+                    ("%s cannot be read as YAML: an escape names no character (%s). Put text with"
+                                    + " backslashes in single quotes.")
+                            .formatted(file, e.getMessage()));
         }
     }
 
