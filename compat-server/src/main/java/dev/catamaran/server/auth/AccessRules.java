@@ -12,6 +12,8 @@ public final class AccessRules {
     public enum Rule {
         /** Nothing. Routes between members are open here and guarded by source and identity. */
         OPEN,
+        /** With logins on, any user, who may also log in by HTTP Basic authentication. */
+        LOGIN,
         /** With logins on, the right to read the service that the call names. */
         READ,
         /** With logins on, the right to read the whole namespace. */
@@ -112,6 +114,9 @@ public final class AccessRules {
                         + " /catamaran/dashboard.css /catamaran/dashboard.js /catamaran/page.js"
                         + " /catamaran/verdict.js /catamaran/views.js /catamaran/charts.js"
                         + " /catamaran/texts.json");
+        // Nacos guards only the list of all targets, and scrapers of the others send no login
+        add(Rule.LOGIN, "GET", "/nacos", "/prometheus");
+        add(Rule.OPEN, "GET", "/nacos", "/prometheus/namespaceId/**");
         add(Rule.OPEN, "GET", "/catamaran/v1", "/healthz /healthz/**");
         add(
                 Rule.INSPECT,

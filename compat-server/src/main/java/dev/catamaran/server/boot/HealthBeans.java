@@ -97,7 +97,7 @@ class HealthBeans {
             MemberRoster roster,
             LocalSwitches local) {
         return () ->
-                readiness.ready()
+                readiness.takesWrites()
                         ? watch.view()
                                 .upgrade()
                                 .primary()

@@ -171,7 +171,7 @@ class MemberBeans {
                                     view.upgrade().epoch(),
                                     // one that cannot be saved exists as well
                                     view.decisionExists() || group.applied().revision() > 0,
-                                    readiness.getObject().ready(),
+                                    readiness.getObject().takesWrites(),
                                     readiness.getObject().broken(),
                                     jraft.views(),
                                     rules(legacy.getObject()),

@@ -15,6 +15,7 @@ import dev.catamaran.server.lease.distro.OwnerForwarder;
 import dev.catamaran.server.member.OutOfService;
 import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.member.report.PeerConnections;
+import dev.catamaran.server.meter.GrpcRequestMeter;
 import dev.catamaran.server.naming.EphemeralOverrides;
 import dev.catamaran.server.naming.Generation;
 import dev.catamaran.server.naming.HandOverCheck;
@@ -33,6 +34,7 @@ import dev.catamaran.server.time.Steady;
 import dev.catamaran.server.transition.TransitionWatch;
 import dev.catamaran.server.write.ReadView;
 import dev.catamaran.server.write.WriteService;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -163,9 +165,11 @@ class NamingBeans {
             ClientConnections connections,
             OutOfService outOfService,
             Authenticator authenticator,
-            GrpcRelay relay) {
+            GrpcRelay relay,
+            MeterRegistry meters) {
         return new RpcPort(
-                new ClientRequestHandler(naming, connections, outOfService, authenticator, relay));
+                new ClientRequestHandler(naming, connections, outOfService, authenticator, relay),
+                new GrpcRequestMeter(meters));
     }
 
     @Bean

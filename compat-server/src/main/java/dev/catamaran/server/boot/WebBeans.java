@@ -59,7 +59,7 @@ class WebBeans {
     }
 
     /** The container matches these before {@link ContextPathFilter} has run. */
-    private static String[] underBothContextPaths(ServerSettings settings, List<String> paths) {
+    static String[] underBothContextPaths(ServerSettings settings, List<String> paths) {
         return paths.stream()
                 .flatMap(
                         path ->

@@ -36,7 +36,7 @@ public final class PushService {
     private final Clockwork clock;
     private final ScheduledExecutorService thread;
     private final long maxBytes;
-    private final PushCounts counts = new PushCounts();
+    private final PushCounts counts = new PushCounts(this::nowMs);
     private final Map<ServiceKey, Set<Subscription>> index = new ConcurrentHashMap<>();
     private final Set<ServiceKey> changed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -177,6 +177,11 @@ public final class PushService {
     /** The number of subscriptions at this member. */
     public long size() {
         return index.values().stream().mapToLong(Set::size).sum();
+    }
+
+    /** The number of services whose changes have not been pushed yet. */
+    public int pending() {
+        return changed.size();
     }
 
     public PushCounts counts() {

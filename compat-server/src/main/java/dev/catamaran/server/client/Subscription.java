@@ -35,6 +35,7 @@ public final class Subscription {
     /** The push that awaits its acknowledgement; empty if none does. */
     private String awaited = "";
 
+    private @Nullable PushCounts countedIn;
     private long sentAt;
     private int repeats;
     private boolean overtaking;
@@ -130,6 +131,7 @@ public final class Subscription {
             cancel();
             told = hosts;
             awaited = id.get();
+            countedIn = counts;
             sentAt = nowMs;
             overtaking = nowMs - answeredAt < ANSWER_MS;
         }
@@ -137,7 +139,8 @@ public final class Subscription {
     }
 
     synchronized void acknowledged(String id) {
-        if (awaited.equals(id)) {
+        if (awaited.equals(id) && countedIn != null) {
+            countedIn.acknowledged(sentAt);
             cancel();
         }
     }

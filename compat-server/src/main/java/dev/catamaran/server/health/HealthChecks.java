@@ -9,10 +9,12 @@ import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.server.health.HealthStatus.Counts;
 import dev.catamaran.server.stack.WriteResult;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -64,6 +66,7 @@ public final class HealthChecks implements AutoCloseable {
     private final Probers probers;
     private final CheckSchedule schedule;
     private final Set<InstanceKey> changing = new HashSet<>();
+    private final Map<String, Long> begun = new ConcurrentHashMap<>();
     private Optional<CheckDuty> duty = Optional.empty();
 
     /** Of which duty the share is; its records may be a few seconds old. */
@@ -130,6 +133,11 @@ public final class HealthChecks implements AutoCloseable {
         return status;
     }
 
+    /** The number of checks of a type, such as {@code TCP}, since the start. */
+    public long begun(String type) {
+        return begun.getOrDefault(type, 0L);
+    }
+
     /** One look that fails must not be the last. */
     private void look() {
         try {
@@ -178,6 +186,7 @@ public final class HealthChecks implements AutoCloseable {
 
     private void begin(CheckTarget target) {
         running++;
+        begun.merge(target.checker().type(), 1L, Long::sum);
         probers.probe(target)
                 .whenComplete((evidence, failure) -> post(() -> ended(target, evidence, failure)));
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 public final class GaugeValues {
 
     private final Map<Metric, List<MultiGauge.Row<?>>> rows = new EnumMap<>(Metric.class);
+    private final List<MultiGauge.Row<?>> nacosRows = new ArrayList<>();
 
     GaugeValues() {}
 
@@ -28,6 +29,15 @@ public final class GaugeValues {
     /** Adds 1 for true, 0 for false. */
     public void put(Metric gauge, boolean value, String... labels) {
         put(gauge, value ? 1 : 0, labels);
+    }
+
+    /** Adds a series of {@code nacos_monitor}. */
+    void putNacos(String module, String name, Number value) {
+        nacosRows.add(MultiGauge.Row.of(Tags.of("module", module, "name", name), value));
+    }
+
+    List<MultiGauge.Row<?>> nacosRows() {
+        return nacosRows;
     }
 
     List<MultiGauge.Row<?>> rows(Metric gauge) {

@@ -15,10 +15,12 @@ public final class PrometheusExporter {
     private final PrometheusMeterRegistry registry;
     private final List<GaugeSource> sources;
     private final Map<Metric, MultiGauge> gauges = new EnumMap<>(Metric.class);
+    private final MultiGauge nacosMonitor;
 
     public PrometheusExporter(PrometheusMeterRegistry registry, List<GaugeSource> sources) {
         this.registry = registry;
         this.sources = List.copyOf(sources);
+        this.nacosMonitor = MultiGauge.builder("nacos_monitor").register(registry);
         for (Metric metric : Metric.values()) {
             if (metric.type() == Metric.Type.GAUGE) {
                 gauges.put(
@@ -35,6 +37,7 @@ public final class PrometheusExporter {
         GaugeValues values = new GaugeValues();
         sources.forEach(source -> source.read(values));
         gauges.forEach((metric, gauge) -> gauge.register(values.rows(metric), true));
+        nacosMonitor.register(values.nacosRows(), true);
         return registry.scrape(CONTENT_TYPE);
     }
 }

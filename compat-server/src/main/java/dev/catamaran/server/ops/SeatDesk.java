@@ -68,7 +68,7 @@ public final class SeatDesk {
                 source.map(ListSource::toString).orElse(TOLD),
                 source.map(ListSource::isOurs).orElse(false),
                 refused,
-                readiness.ready(),
+                readiness.takesWrites(),
                 empty.getAsBoolean());
     }
 

@@ -102,6 +102,11 @@ public final class StatusReport implements Readiness {
 
     @Override
     public boolean ready() {
+        return leases.isLoaded() && takesWrites();
+    }
+
+    @Override
+    public boolean takesWrites() {
         TransitionView view = watch.view();
         return view.mayWrite()
                 && watch.notSaved().isEmpty()
@@ -164,6 +169,7 @@ public final class StatusReport implements Readiness {
         node.put("member", members.self());
         node.put("version", SelfFacts.VERSION);
         node.put("ready", ready());
+        node.put("takesWrites", takesWrites());
         node.put("knowledge", view.knowledge().name());
         node.put("reading", name(reads.reading()));
         node.put("held", state.held());

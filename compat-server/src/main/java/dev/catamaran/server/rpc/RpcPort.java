@@ -64,11 +64,22 @@ public final class RpcPort implements AutoCloseable {
     private static final Attributes.Key<Caller> CALLER = Attributes.Key.create("caller");
     private static final Context.Key<Caller> CALLING = Context.key("caller");
 
+    /** Is told of each single call once its reply has been handed to the transport. */
+    public interface CallListener {
+        void answered(Payload request, Payload reply, long nanos);
+    }
+
     private final Desk desk;
+    private final CallListener listener;
     private @Nullable Server server;
 
     /** A port; closed until {@link #open}. */
     public RpcPort(Desk desk) {
+        this(desk, (request, reply, nanos) -> {});
+    }
+
+    public RpcPort(Desk desk, CallListener listener) {
+        this.listener = listener;
         this.desk = requireNonNull(desk, "desk is null");
     }
 
@@ -117,17 +128,20 @@ public final class RpcPort implements AutoCloseable {
     private void answer(Payload asked, StreamObserver<Payload> out) {
         // without it, an answer to somebody who has stopped waiting is an error here
         ((ServerCallStreamObserver<Payload>) out).setOnCancelHandler(() -> {});
+        long begun = System.nanoTime();
         ask(asked, CALLING.get())
                 .whenComplete(
                         (said, failure) -> {
                             if (said == null) {
                                 LOG.error("rpc-failed type={}", asked.type(), failure);
                             }
-                            out.onNext(
+                            Payload reply =
                                     said == null
                                             ? Replies.error(Replies.FAILED, "failed: " + failure)
-                                            : said);
+                                            : said;
+                            out.onNext(reply);
                             out.onCompleted();
+                            listener.answered(asked, reply, System.nanoTime() - begun);
                         });
     }
 

@@ -29,6 +29,7 @@ final class NacosSettings {
     private static final String AUTH = "nacos.core.auth.";
     private static final String AUTH_ENABLED = AUTH + "enabled";
     private static final String AGENT_TRUSTED = AUTH + "enable.userAgentAuthWhite";
+    private static final String PROMETHEUS_TARGETS = "nacos.prometheus.metrics.enabled";
     private static final List<String> SECRETS =
             List.of(AUTH + "plugin.nacos.token.secret.key", AUTH + "default.token.secret.key");
     private static final List<String> CONTEXT_PATHS =
@@ -45,6 +46,7 @@ final class NacosSettings {
                     "server.servlet.context",
                     "server.contextPath",
                     "nacos.naming.expireInstance",
+                    PROMETHEUS_TARGETS,
                     "nacos.member.list",
                     "nacos.core.member.lookup.type",
                     "address.server.",
@@ -168,6 +170,10 @@ final class NacosSettings {
     boolean expiresInstances() {
         String key = "nacos.naming.expireInstance";
         return get(key).isEmpty() || isOn(key);
+    }
+
+    boolean listsPrometheusTargets() {
+        return get(PROMETHEUS_TARGETS).filter("true"::equalsIgnoreCase).isPresent();
     }
 
     /** Empty for the root. */

@@ -56,6 +56,7 @@ import java.util.function.Supplier;
  * @param healthChecks which instances this member may knock at to check them
  * @param pushNetworks where a 1.x client may ask for UDP pushes although it calls from elsewhere
  * @param expiresInstances whether an instance without heartbeats is removed in the end
+ * @param listsPrometheusTargets whether {@code /nacos/prometheus} is served
  * @param removesEmptyServices whether services that nobody uses are removed once the upgrade is
  *     final
  * @param givesUpConfigGroup whether this member may take the place of a real server without which
@@ -89,6 +90,7 @@ public record ServerSettings(
         CheckReach healthChecks,
         List<Ipv4Network> pushNetworks,
         boolean expiresInstances,
+        boolean listsPrometheusTargets,
         boolean removesEmptyServices,
         boolean givesUpConfigGroup,
         Optional<Identity> identity,

@@ -134,6 +134,7 @@ public final class SettingsReader {
                         healthChecks(address),
                         pushNetworks(),
                         nacos.expiresInstances(),
+                        nacos.listsPrometheusTargets(),
                         choice(SettingKey.EMPTY_SERVICES, "keep", "remove").equals("remove"),
                         choice(SettingKey.CONFIG_GROUP, "keep", "give-up").equals("give-up"),
                         identity,

@@ -139,6 +139,11 @@ public final class AccessFilter implements Filter {
             return;
         }
         switch (rule) {
+            case LOGIN ->
+                    authenticator.requireLogin(
+                            Optional.ofNullable(request.getHeader("Authorization"))
+                                    .flatMap(Credentials::ofBasic)
+                                    .orElseGet(() -> credentials(request)));
             case READ ->
                     request.setAttribute(
                             MAY_WRITE,

@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.server.ops.Readiness;
+import dev.catamaran.server.rpc.Payload;
+import dev.catamaran.server.rpc.RpcCaller;
+import dev.catamaran.server.rpc.RpcPort;
+import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.write.ReadView;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -145,6 +149,59 @@ class EphemeralMemberTest {
     }
 
     @Test
+    void servesTheSeriesOfNacosDashboards() throws Exception {
+        String instance = INSTANCE + "?serviceName=metered&ip=127.0.0.9&port=80";
+        String subscribe = "{\"serviceName\":\"metered\",\"subscribe\":true}";
+        try (RpcCaller client =
+                new RpcCaller(member.bean(ServerSettings.class).port() + RpcPort.FOR_CLIENTS)) {
+            client.stream().onNext(Payload.of("ConnectionSetupRequest", "{\"abilityTable\":{}}"));
+            await().until(() -> !client.told().isEmpty());
+            client.ask("SubscribeServiceRequest", subscribe);
+            client.ask("SubscribeServiceRequest", "{}");
+            client.ask("MadeUpRequest", "{}");
+            assertThat(member.send("POST", instance, "")).isEqualTo("200 ok");
+            assertThat(member.send("POST", instance + "1&ephemeral=false&weight=-1", ""))
+                    .startsWith("400 ");
+            assertThat(member.send("POST", "/nacos/v2/ns/service?serviceName=timed", ""))
+                    .startsWith("200 ");
+            member.send("GET", "/nacos/v1/ns/MadeUp", "");
+
+            await().atMost(Duration.ofSeconds(60)).untilAsserted(EphemeralMemberTest::assertSeries);
+        }
+        assertThat(member.send("GET", "/nacos/prometheus", ""))
+                .startsWith("404 ")
+                .contains("nacos.prometheus.metrics.enabled");
+    }
+
+    private static void assertSeries() throws Exception {
+        JsonNode counts = member.get("/nacos/v1/ns/operator/metrics");
+        String naming = "nacos_monitor{module=\"naming\",name=\"%s\"} %d.0";
+        String scrape = member.send("GET", "/nacos/actuator/prometheus", "");
+        assertThat(scrape.lines())
+                .contains(
+                        naming.formatted("serviceCount", counts.path("serviceCount").asInt()),
+                        naming.formatted("ipCount", counts.path("instanceCount").asInt()),
+                        naming.formatted("subscriberCount", counts.path("subscribeCount").asInt()),
+                        naming.formatted("leaderStatus", 1),
+                        naming.formatted("maxPushCost", -1),
+                        "nacos_monitor{module=\"core\",name=\"longConnection\"} 1.0",
+                        "nacos_exception_total{module=\"naming\",name=\"disk\"} 0.0",
+                        """
+                        http_server_requests_seconds_count{exception="None",method="POST",\
+                        outcome="SUCCESS",status="200",uri="/v2/ns/service"} 1\
+                        """,
+                        """
+                        grpc_server_requests_seconds_count{errorCode="0",module="naming",\
+                        requestClass="SubscribeServiceRequest",success="true",throwableClass="None"} 1\
+                        """);
+        assertThat(scrape)
+                .containsPattern("name=\"totalPush\"} [1-9]")
+                .contains("outcome=\"CLIENT_ERROR\",status=\"400\",uri=\"/v1/ns/instance\"}")
+                .contains("requestClass=\"SubscribeServiceRequest\",success=\"false\"")
+                .doesNotContain("MadeUp");
+    }
+
+    @Test
     void afterAColdStartWaitsForClientsAndKeepsAnInstanceOffline(@TempDir Path own)
             throws Exception {
         String instance = INSTANCE + "?serviceName=cold&ip=127.0.0.9&port=80";
@@ -154,7 +211,11 @@ class EphemeralMemberTest {
             assertThat(first.send("PUT", instance + "&enabled=false", "")).isEqualTo("200 ok");
             try (LiveMember second = first.restart()) {
                 await().atMost(Duration.ofSeconds(60))
-                        .until(() -> second.bean(Readiness.class).ready());
+                        .until(() -> second.bean(Readiness.class).takesWrites());
+                assertThat(second.send("GET", "/nacos/v1/console/health/readiness", ""))
+                        .startsWith("500 ");
+                assertThat(second.send("GET", "/catamaran/v1/healthz/ready", ""))
+                        .startsWith("503 ");
                 assertThat(second.send("GET", INSTANCE + "/list?serviceName=cold", ""))
                         .startsWith("503 not now: this member has just started");
 

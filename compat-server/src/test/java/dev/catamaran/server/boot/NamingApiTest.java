@@ -69,7 +69,7 @@ class NamingApiTest {
 
     private void awaitReady() {
         await().atMost(PATIENCE)
-                .until(() -> call("GET", "/catamaran/v1/healthz/ready").startsWith("200"));
+                .until(() -> get("/catamaran/v1/status").path("takesWrites").asBoolean());
     }
 
     private void restart() throws Exception {
@@ -535,7 +535,8 @@ class NamingApiTest {
         assertThat(stored("web").ephemeral()).isTrue();
 
         await().atMost(PATIENCE)
-                .until(() -> get("/catamaran/v1/status").at("/leases/loaded").asBoolean());
+                .until(() -> call("GET", "/catamaran/v1/healthz/ready").startsWith("200"));
+        assertThat(addresses("unknown")).isEmpty();
         atEveryAddress("DELETE", all);
         for (String service : all) {
             ok("DELETE", "service", "serviceName", service);

@@ -126,6 +126,9 @@ class OneMemberTest {
         JsonNode checks = get("/catamaran/v1/status").path("healthChecks");
         assertThat(checks.path("reach").asString()).isEqualTo("loopback");
         assertThat(checks.path("outOfReach").asInt()).as("never knocked at").isPositive();
+        assertThat(send("GET", "/nacos/actuator/prometheus", ""))
+                .containsPattern("name=\"tcpHealthCheck\"} [1-9]")
+                .contains("name=\"httpHealthCheck\"} 0.0");
 
         assertThat(send("PUT", SWITCHES + "?entry=check&value=maybe", "")).startsWith("400");
         assertThat(send("PUT", SWITCHES + "?entry=check&value=false", "")).isEqualTo("200 ok");

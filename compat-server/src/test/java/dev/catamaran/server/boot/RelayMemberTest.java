@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +75,7 @@ class RelayMemberTest {
                 home.resolve("conf/application.properties"),
                 """
                 server.servlet.contextPath=/registry
+                nacos.prometheus.metrics.enabled=true
                 nacos.core.auth.enabled=true
                 nacos.core.auth.default.token.secret.key=%s
                 nacos.core.auth.server.identity.key=${UNSET_KEY:who}
@@ -463,6 +465,30 @@ class RelayMemberTest {
                 upload.close();
             }
         }
+    }
+
+    @Test
+    void listsPrometheusTargetsUnderNacosLoginRule() throws Exception {
+        String instance =
+                "/registry/v1/ns/instance?namespaceId=dev&groupName=G&serviceName=scraped"
+                        + "&ip=127.0.0.9&port=81&clusterName=C&ephemeral=false&enabled=false";
+        assertThat(as("stranger", "POST", instance + "&metadata=a.b-c=d.e")).isEqualTo("200 ok");
+        upstream.on("/v1/auth/users/login", "{\"accessToken\":\"" + Tokens.of("reader") + "\"}");
+        String target =
+                "{\"targets\":[\"127.0.0.9:81\"],\"labels\":{\"__meta_clusterName\":\"C\",\"a_b_c\":\"d.e\"}}";
+        String all = "/registry/prometheus";
+        String basic = "Basic " + Base64.getEncoder().encodeToString("reader:p".getBytes(UTF_8));
+
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () -> member.send("GET", all + "/namespaceId/dev/service/scraped", ""),
+                        ("200 [" + target + "]")::equals);
+        assertThat(member.send("GET", all + "/namespaceId/dev", "")).contains(target);
+        assertThat(member.send("GET", all + "/namespaceId/none", "")).isEqualTo("200 []");
+        assertThat(member.send("GET", all, "", "Authorization", basic)).contains(target);
+        assertThat(member.send("GET", all, "")).startsWith("403 ");
+        assertThat(member.send("GET", all, "", "Authorization", "Basic !")).startsWith("403 ");
+        assertThat(as("stranger", "DELETE", instance)).isEqualTo("200 ok");
     }
 
     @Test

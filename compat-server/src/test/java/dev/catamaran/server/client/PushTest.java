@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -175,7 +176,8 @@ class PushTest {
                                 return 9;
                             }
                         });
-        PushCounts counts = new PushCounts();
+        AtomicLong nowMs = new AtomicLong(8_040);
+        PushCounts counts = new PushCounts(nowMs::get);
         subscription.answered(now(), 0, 500);
         assertThat(subscription.update(now(), 2_000, 500, counts)).isFalse();
 
@@ -188,6 +190,10 @@ class PushTest {
         assertThat(subscription.update(now(), 60_000, 400, counts)).isFalse();
         assertThat(times).containsExactly(501L, 502L);
         assertThat(counts.failed()).isEqualTo(1);
+        nowMs.set(119_999);
+        assertThat(counts.recentLatency().getMax()).isEqualTo(40);
+        nowMs.set(120_000);
+        assertThat(counts.recentLatency().getCount()).isZero();
     }
 
     /** Opens the connection "c", and returns what it is told from now on. */

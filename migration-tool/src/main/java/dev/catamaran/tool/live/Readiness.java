@@ -77,7 +77,9 @@ final class Readiness {
         JsonNode stack =
                 status.path("stacks")
                         .path(status.path("reading").asString("").toLowerCase(Locale.ROOT));
-        return stack.path("ready").asBoolean(true) && status.path("ready").asBoolean(true)
+        // persistent records are complete before the ephemeral instances are
+        boolean loaded = status.path("takesWrites").asBoolean(status.path("ready").asBoolean(true));
+        return stack.path("ready").asBoolean(true) && loaded
                 ? Optional.empty()
                 : notReady("is not ready (" + stack.path("detail").asString("starting") + ")");
     }

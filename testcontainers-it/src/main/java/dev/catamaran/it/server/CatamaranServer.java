@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -78,7 +79,9 @@ public record CatamaranServer(LaunchSpec launch, List<String> options) implement
             if (!status.isOk()) {
                 return Optional.of(seat.address() + " answered " + status);
             }
-            return JsonMapper.shared().readTree(status.text()).path("ready").asBoolean(false)
+            JsonNode said = JsonMapper.shared().readTree(status.text());
+            // "ready" would add the 15 s in which a member waits for clients after a cold start
+            return said.path("takesWrites").asBoolean(said.path("ready").asBoolean(false))
                     ? Optional.empty()
                     : Optional.of(seat.address() + " is not ready");
         } catch (IOException | JacksonException e) {

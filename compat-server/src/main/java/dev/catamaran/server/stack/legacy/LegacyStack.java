@@ -268,6 +268,16 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
         table.onChange(requireNonNull(listener, "listener is null"));
     }
 
+    /** The beats that this member sent as leader and that failed or were refused. */
+    public long failedBeats() {
+        return loop.failedBeats();
+    }
+
+    /** How often the raft's files could not be written. */
+    public long failedSaves() {
+        return loop.failedSaves();
+    }
+
     @Override
     public StackStatus status() {
         TreeMap<String, String> leaders = new TreeMap<>();

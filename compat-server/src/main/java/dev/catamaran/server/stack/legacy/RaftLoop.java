@@ -18,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,8 @@ final class RaftLoop {
     private final PositionWaiters waiters = new PositionWaiters();
     private final EffectQueue effects;
     private final Deque<Runnable> last = new ArrayDeque<>();
+    private final LongAdder failedBeats = new LongAdder();
+    private final LongAdder failedSaves = new LongAdder();
     private boolean lastScheduled;
 
     /** What is durable; others see no more than that. */
@@ -195,7 +198,20 @@ final class RaftLoop {
         }
     }
 
+    /** Any thread. */
+    long failedBeats() {
+        return failedBeats.sum();
+    }
+
+    /** Any thread. */
+    long failedSaves() {
+        return failedSaves.sum();
+    }
+
     void post(Event event) {
+        if (event instanceof Event.BeatFailed || event instanceof Event.BeatRefused) {
+            failedBeats.increment();
+        }
         run(() -> step(event));
     }
 
@@ -340,6 +356,7 @@ final class RaftLoop {
         try {
             effects.save();
         } catch (IOException e) {
+            failedSaves.increment();
             LOG.error(
                     "legacy-store-failed because={} advice=free disk space or repair the disk; this"
                             + " member takes no part until the store can be opened again, which is"

@@ -2,9 +2,13 @@ package dev.catamaran.server.stack.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.legacyraft.core.Beat;
 import dev.catamaran.legacyraft.core.Effect;
+import dev.catamaran.legacyraft.core.Event;
 import dev.catamaran.legacyraft.core.Held;
 import dev.catamaran.legacyraft.core.MemberState;
+import dev.catamaran.legacyraft.core.Position;
+import dev.catamaran.legacyraft.core.RaftPeer;
 import dev.catamaran.legacyraft.store.LegacyStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,6 +53,27 @@ class RaftLoopTest {
         assertThat(loop.broken().orElseThrow()).contains("disk gone");
     }
 
+    @Test
+    void countsFailedBeatsAndSaves() throws IOException {
+        loop.start(0);
+        diskFails = true;
+
+        loop.post(new Event.BeatFailed("10.0.0.2:8848", 1));
+        RaftPeer leader =
+                new RaftPeer(
+                        "10.0.0.2:8848",
+                        Optional.of("10.0.0.2:8848"),
+                        9,
+                        0,
+                        0,
+                        RaftPeer.State.LEADER,
+                        Optional.of(new RaftPeer.Pledge(9, Position.NONE, 0)));
+        loop.ask(id -> new Event.BeatArrived(id, new Beat(leader, List.of()))).join();
+
+        assertThat(loop.failedBeats()).isEqualTo(1);
+        assertThat(loop.failedSaves()).isEqualTo(1);
+    }
+
     private void changeMembers() {
         loop.playBy(with("10.0.0.3:8848"), Optional.empty());
         CompletableFuture.runAsync(() -> {}, loop::run).join();
@@ -74,7 +99,11 @@ class RaftLoopTest {
         }
 
         @Override
-        public void apply(Effect.Save save) {}
+        public void apply(Effect.Save save) throws IOException {
+            if (diskFails) {
+                throw new IOException("disk gone");
+            }
+        }
 
         @Override
         public void close() {

@@ -61,7 +61,8 @@ public record ClusterStatus(
         return new ClusterStatus(
                 Phase.valueOf(json.path("phase").asString("")),
                 json.path("epoch").asLong(0),
-                json.path("ready").asBoolean(false),
+                // a rehearsal has no clients to wait for after a cold start
+                json.path("takesWrites").asBoolean(json.path("ready").asBoolean(false)),
                 json.path("mirror").path("lagRecords").asLong(0),
                 json.path("mirror").path("lagMs").asLong(0),
                 json.path("digests").path("legacy").asString(""),
