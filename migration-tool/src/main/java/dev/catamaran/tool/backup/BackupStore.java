@@ -126,21 +126,17 @@ public final class BackupStore {
         Path folder = requireNonNull(object.getParent());
         DurableFiles.folder(folder);
         Path temporary = folder.resolve(entry.content() + ".tmp");
-        try {
-            Files.copy(file, temporary, StandardCopyOption.REPLACE_EXISTING);
-            if (!TreeManifest.sha256(temporary).equals(entry.content())) {
-                throw new IOException(file + " changed while it was copied: is a server running?");
-            }
-            DurableFiles.sync(temporary);
-            Files.move(
-                    temporary,
-                    object,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-        DurableFiles.sync(folder);
+        DurableFiles.replace(
+                object,
+                temporary,
+                () -> {
+                    Files.copy(file, temporary, StandardCopyOption.REPLACE_EXISTING);
+                    if (!TreeManifest.sha256(temporary).equals(entry.content())) {
+                        throw new IOException(
+                                file + " changed while it was copied: is a server running?");
+                    }
+                    DurableFiles.sync(temporary);
+                });
         return there;
     }
 

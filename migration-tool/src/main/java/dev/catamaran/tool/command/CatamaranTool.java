@@ -43,8 +43,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The tool of the operator: {@code catamaran VERB …}. */
 @Command(
         name = "catamaran",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description =
                 "Carries a Nacos cluster from 1.x to 2.x without losing an acknowledged write.",
         synopsisSubcommandLabel = "VERB",
@@ -97,11 +95,18 @@ public final class CatamaranTool implements Runnable {
 
     /** The command line with all its verbs. */
     public static CommandLine commandLine() {
-        return new CommandLine(new CatamaranTool(CommandSpec.create()))
+        return withHelp(new CommandLine(new CatamaranTool(CommandSpec.create())))
                 .registerConverter(Path.class, TypedPath::of)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(CatamaranTool::misused)
                 .setExecutionExceptionHandler(CatamaranTool::failed);
+    }
+
+    /** Gives every verb its help and version options. */
+    private static CommandLine withHelp(CommandLine verb) {
+        verb.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(new ToolVersion());
+        verb.getSubcommands().values().forEach(CatamaranTool::withHelp);
+        return verb;
     }
 
     /** What is wrong, and where to read on: a whole help text would push it off the screen. */

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -10,8 +9,6 @@ import picocli.CommandLine.Spec;
 /** Prints a script that lets the shell complete verbs and options. */
 @Command(
         name = "completion",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = "Prints a script for bash and zsh that completes verbs and options.",
         footer = {"", "Example:", "  source <(catamaran completion)"})
 final class CompletionCommand implements Runnable {

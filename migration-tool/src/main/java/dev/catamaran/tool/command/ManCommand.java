@@ -1,7 +1,6 @@
 package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.command.common.ExitCodes;
-import dev.catamaran.tool.command.common.ToolVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Spec;
 /** Prints or writes manual pages. */
 @Command(
         name = "man",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Prints the manual page of a verb, or writes the pages of all verbs into a folder."
         },

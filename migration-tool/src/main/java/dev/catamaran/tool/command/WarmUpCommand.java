@@ -2,7 +2,6 @@ package dev.catamaran.tool.command;
 
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.warmup.WarmUp;
 import java.io.IOException;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Spec;
 /** Writes the class data archive that the launcher gives to members. */
 @Command(
         name = "warm-up",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Makes members on this machine start faster.",
             "",

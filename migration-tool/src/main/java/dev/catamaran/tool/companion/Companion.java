@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.Gap;
 import dev.catamaran.tool.schema.NacosDatabase;
@@ -59,10 +60,10 @@ public record Companion(
     /**
      * Checks everything and then writes the companion's home, unless the schema does not fit.
      *
-     * @throws CompanionRefusal before anything is written
+     * @throws Refusal before anything is written
      */
     public static Companion prepare(Request request, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         try {
             return prepare(
                     request,
@@ -70,16 +71,16 @@ public record Companion(
                     MemberHome.read(request.memberHome(), environment),
                     environment);
         } catch (SchemaException e) {
-            throw new CompanionRefusal(String.valueOf(e.getMessage()));
+            throw new Refusal(String.valueOf(e.getMessage()));
         } catch (NacosProperties.UnresolvedException e) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     "in %s, %s.".formatted(request.memberHome(), String.valueOf(e.getMessage())));
         }
     }
 
     private static Companion prepare(
             Request request, Distribution nacos, MemberHome member, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         CompanionSettings derived = member.derive();
         Map<String, String> settings = derived.forCompanion(nacos.settings());
         List<String> notes = member.notes(derived, environment);
@@ -142,12 +143,12 @@ public record Companion(
     }
 
     private static Member address(Request request, MemberHome member, Set<Member> members)
-            throws CompanionRefusal {
+            throws Refusal {
         List<Member> listed = request.companions();
         if (request.address().isPresent()) {
             Member address = request.address().get();
             if (!listed.isEmpty() && !listed.contains(address)) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         ("--companions does not list %s. Give every companion the same list,"
                                         + " with all of them in it.")
                                 .formatted(address));
@@ -158,7 +159,7 @@ public record Companion(
             List<Member> local =
                     listed.stream().filter(one -> MemberHome.isLocal(one.host())).toList();
             if (local.size() != 1) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         ("%d of --companions are on this machine. Name this one with --address"
                                         + " IP:PORT.")
                                 .formatted(local.size()));
@@ -169,7 +170,7 @@ public record Companion(
                 member.address()
                         .orElseThrow(
                                 () ->
-                                        new CompanionRefusal(
+                                        new Refusal(
                                                 ("%s does not tell the member's own address. Name"
                                                      + " the companion's with --address IP:PORT.")
                                                         .formatted(member.folder())));
@@ -177,12 +178,12 @@ public record Companion(
     }
 
     /** Nacos listens on all interfaces, so a port in use at any address stops it. */
-    private static void requireFreePorts(Member address) throws IOException, CompanionRefusal {
+    private static void requireFreePorts(Member address) throws IOException, Refusal {
         for (int port : CompanionAddresses.ports(address)) {
             try {
                 new ServerSocket(port).close();
             } catch (BindException taken) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         ("port %d, which a companion at %s needs, is in use. Stop the companion if"
                              + " it runs already, or choose another port with --address.")
                                 .formatted(port, address));

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.companion;
 
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -23,31 +24,30 @@ final class CompanionAddresses {
     }
 
     /** The first address above the member's that shares no port with any of these. */
-    static Member beside(Member member, Collection<Member> members) throws CompanionRefusal {
+    static Member beside(Member member, Collection<Member> members) throws Refusal {
         for (int port = member.port() + DISTANCE; port <= HIGHEST_HTTP_PORT; port++) {
             Member candidate = new Member(member.host(), port);
             if (collision(candidate, members).isEmpty()) {
                 return candidate;
             }
         }
-        throw new CompanionRefusal(
+        throw new Refusal(
                 "no port is left above %s. Name one with --address IP:PORT.".formatted(member));
     }
 
     /**
      * Refuses a companion that is a member, or shares a port with a member or another companion.
      */
-    static void check(Collection<Member> companions, Collection<Member> members)
-            throws CompanionRefusal {
+    static void check(Collection<Member> companions, Collection<Member> members) throws Refusal {
         for (Member companion : companions) {
             if (members.contains(companion)) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         ("%s is in the member list, and a listed server is given naming work. Give"
                                         + " the companion an address of its own with --address.")
                                 .formatted(companion));
             }
             if (companion.port() > HIGHEST_HTTP_PORT) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         "%s leaves no room for the gRPC ports. Choose a port up to %d."
                                 .formatted(companion, HIGHEST_HTTP_PORT));
             }
@@ -56,7 +56,7 @@ final class CompanionAddresses {
             Optional<Member> other =
                     collision(companion, members).or(() -> collision(companion, others));
             if (other.isPresent()) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         "%s needs the ports %s, and %s needs %s. Choose another port."
                                 .formatted(
                                         companion,

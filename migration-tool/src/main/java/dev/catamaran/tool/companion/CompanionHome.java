@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ record CompanionHome(Path folder) {
      *
      * @param foreign real paths of the folders that must stay untouched
      */
-    static CompanionHome at(Path wanted, List<Path> foreign) throws IOException, CompanionRefusal {
+    static CompanionHome at(Path wanted, List<Path> foreign) throws IOException, Refusal {
         Path absolute = wanted.toAbsolutePath().normalize();
         Path existing = absolute;
         while (!Files.exists(existing)) {
@@ -37,7 +38,7 @@ record CompanionHome(Path folder) {
         Path folder = existing.toRealPath().resolve(existing.relativize(absolute));
         for (Path other : foreign) {
             if (folder.startsWith(other)) {
-                throw new CompanionRefusal(
+                throw new Refusal(
                         ("the companion's home %s lies in %s, which is only read. Name a"
                                         + " folder beside it with --companion-home.")
                                 .formatted(folder, other));
@@ -45,13 +46,13 @@ record CompanionHome(Path folder) {
         }
         CompanionHome home = new CompanionHome(folder);
         if (!Files.isDirectory(existing) || (Files.exists(folder) && !home.mayBeWritten())) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("%s holds something other than a companion's home. Name a new or"
                                     + " empty folder with --companion-home.")
                             .formatted(existing));
         }
         if (!Files.isWritable(existing)) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("this user cannot write %s, so the companion's home %s cannot be made. Name a"
                                     + " folder that it may write with --companion-home.")
                             .formatted(existing, folder));

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -116,7 +117,7 @@ final class CompanionSettings {
      *
      * @param base the distribution's own settings
      */
-    SortedMap<String, String> forCompanion(Map<String, String> base) throws CompanionRefusal {
+    SortedMap<String, String> forCompanion(Map<String, String> base) throws Refusal {
         SortedMap<String, String> all = forSuccessor(base);
         all.keySet().removeIf(NOT_FOR_COMPANION.asMatchPredicate());
         all.put("nacos.core.member.lookup.type", "file");
@@ -124,9 +125,9 @@ final class CompanionSettings {
     }
 
     /** The same for the Nacos 2.x that takes the member's place. */
-    SortedMap<String, String> forSuccessor(Map<String, String> base) throws CompanionRefusal {
+    SortedMap<String, String> forSuccessor(Map<String, String> base) throws Refusal {
         if (!findings.isEmpty()) {
-            throw new CompanionRefusal(findings.stream().map(Finding::text).collect(joining("\n")));
+            throw new Refusal(findings.stream().map(Finding::text).collect(joining("\n")));
         }
         SortedMap<String, String> all = new TreeMap<>(base);
         all.keySet().removeIf(key -> DROPPED.stream().anyMatch(key::startsWith));

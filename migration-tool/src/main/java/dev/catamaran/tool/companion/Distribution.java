@@ -2,6 +2,7 @@ package dev.catamaran.tool.companion;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +23,10 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
     /** The limit of URL and headers that Nacos's start scripts set. */
     static final int HEADER_BYTES = 524_288;
 
-    static Distribution read(Path folder) throws IOException, CompanionRefusal {
+    static Distribution read(Path folder) throws IOException, Refusal {
         Path settings = folder.resolve("conf/application.properties");
         if (!Files.isRegularFile(folder.resolve(JAR)) || !Files.isRegularFile(settings)) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("%s is not a Nacos distribution: it lacks %s or conf/application.properties."
                          + " Unpack nacos-server-VERSION.tar.gz and name the folder nacos in it.")
                             .formatted(folder, JAR));
@@ -35,19 +36,19 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
                         .map(ServerJar::version)
                         .orElseThrow(
                                 () ->
-                                        new CompanionRefusal(
+                                        new Refusal(
                                                 ("%s is not a Nacos server: its manifest names no"
                                                      + " Nacos version. Unpack the distribution"
                                                      + " again.")
                                                         .formatted(folder.resolve(JAR))));
         if (isBefore(version, "2.3.0")) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("%s is Nacos %s, which starts naming and its raft even in config"
                                     + " mode. Use a distribution from 2.3 to 2.5.")
                             .formatted(folder, version));
         }
         if (!isBefore(version, "3.0.0")) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("%s is Nacos %s, which rewrites the default namespace in the database"
                                     + " when it starts. Use a distribution from 2.3 to 2.5.")
                             .formatted(folder, version));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.home.ServerJar;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -33,27 +34,12 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
                     "-server|-verbose:gc|-Xlog(gc)?:.*|--add-opens=.*|-XX:[+-]?(PrintGC|.*GCLogFile"
                             + "|HeapDump|OmitStackTraceInFastThrow|UseLargePages).*");
 
-    /** Packages of {@code java.base} that Nacos's serializers reflect on. */
-    private static final List<String> OPENED =
-            List.of(
-                    "io",
-                    "lang",
-                    "lang.reflect",
-                    "math",
-                    "net",
-                    "text",
-                    "time",
-                    "util",
-                    "util.concurrent",
-                    "util.concurrent.atomic",
-                    "util.concurrent.locks");
-
     /** Pure, given the names of the machine's locales. */
     static JvmSettings of(
             Optional<ProcessSettings> process, CarriedSettings carried, List<String> locales) {
         // Java 8 knows no --add-opens
         List<String> options = new ArrayList<>(List.of("-XX:+IgnoreUnrecognizedVMOptions"));
-        OPENED.forEach(name -> options.add("--add-opens=java.base/java." + name + "=ALL-UNNAMED"));
+        options.addAll(ServerJar.ADD_OPENS);
         options.add("-Dfile.encoding=UTF-8");
         options.addAll(carried.options());
 

@@ -5,6 +5,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.ClusterConf;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +49,7 @@ record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
 
     /** Whether logins are on, and each setting that is left behind with an effect. */
     List<String> notes(CompanionSettings derived, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         List<String> notes = new ArrayList<>();
         notes.add("logins: " + LoginHints.word(database.properties().logins()));
         notes.addAll(loginNotes(environment));
@@ -64,9 +65,9 @@ record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
     /**
      * A warning if Nacos's start script disagrees with the login switch.
      *
-     * @throws CompanionRefusal if the script turns logins on and the settings do not
+     * @throws Refusal if the script turns logins on and the settings do not
      */
-    List<String> loginNotes(Map<String, String> environment) throws IOException, CompanionRefusal {
+    List<String> loginNotes(Map<String, String> environment) throws IOException, Refusal {
         if (database.process().isPresent()) {
             return List.of();
         }
@@ -82,7 +83,7 @@ record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
         Optional<LoginHints.Conflict> conflict =
                 LoginHints.conflict(database.properties(), heads, environment);
         if (conflict.isPresent() && conflict.get().refuses()) {
-            throw new CompanionRefusal("in %s, %s.".formatted(folder, conflict.get().message()));
+            throw new Refusal("in %s, %s.".formatted(folder, conflict.get().message()));
         }
         return conflict.map(found -> "Warning: " + found.message() + ".").stream().toList();
     }

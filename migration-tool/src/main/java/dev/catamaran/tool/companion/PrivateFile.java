@@ -6,7 +6,6 @@ import dev.catamaran.tool.home.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /** Writes files that hold secrets. */
 public final class PrivateFile {
@@ -18,12 +17,6 @@ public final class PrivateFile {
         Path folder = requireNonNull(file.toAbsolutePath().getParent());
         // a temporary file is created with mode 600, so the secrets are never readable by others
         Path temporary = Files.createTempFile(folder, "settings", ".catamaran-tmp");
-        try {
-            DurableFiles.write(temporary, content);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.sync(folder);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        DurableFiles.replace(file, temporary, () -> DurableFiles.write(temporary, content));
     }
 }

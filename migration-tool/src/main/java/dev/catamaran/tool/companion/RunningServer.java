@@ -7,6 +7,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.ProcessSettings.SettingsFile;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
@@ -29,21 +30,20 @@ public final class RunningServer {
     private RunningServer() {}
 
     /** Reads the process, which must be the Nacos server of this home. */
-    public static ProcessSettings read(Path home, long pid) throws IOException, CompanionRefusal {
+    public static ProcessSettings read(Path home, long pid) throws IOException, Refusal {
         Instant started =
                 ProcessHandle.of(pid)
                         .flatMap(process -> process.info().startInstant())
                         .orElseThrow(
                                 () ->
-                                        new CompanionRefusal(
+                                        new Refusal(
                                                 ("there is no process %d. Name the java process of"
                                                                 + " the Nacos server with --pid.")
                                                         .formatted(pid)));
         return read(home, Path.of("/proc", Long.toString(pid)), started);
     }
 
-    static ProcessSettings read(Path home, Path proc, Instant started)
-            throws IOException, CompanionRefusal {
+    static ProcessSettings read(Path home, Path proc, Instant started) throws IOException, Refusal {
         List<String> words;
         Map<String, String> environment = new HashMap<>();
         Path directory;
@@ -55,7 +55,7 @@ public final class RunningServer {
             }
             directory = Files.readSymbolicLink(proc.resolve("cwd"));
         } catch (IOException unreadable) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("%s cannot be read, so the server's real settings are unknown. Run this as the"
                                     + " user that runs Nacos.")
                             .formatted(proc));
@@ -65,7 +65,7 @@ public final class RunningServer {
         if (named == null
                 || !Files.exists(directory.resolve(named))
                 || !Files.isSameFile(directory.resolve(named), home)) {
-            throw new CompanionRefusal(
+            throw new Refusal(
                     ("%s is not the Nacos server of %s: its -Dnacos.home is %s. Name the java"
                                     + " process of that server with --pid.")
                             .formatted(proc, home, named == null ? "not set" : named));
@@ -89,13 +89,13 @@ public final class RunningServer {
             }
             return ProcessSettings.of(version, files, command, environment);
         } catch (SchemaException | NacosProperties.UnresolvedException unreadable) {
-            throw new CompanionRefusal(String.valueOf(unreadable.getMessage()));
+            throw new Refusal(String.valueOf(unreadable.getMessage()));
         }
     }
 
     private static List<SettingsFile> files(
             Optional<ServerJar> jar, List<Path> paths, Instant started)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         List<SettingsFile> files = new ArrayList<>();
         // 1.4.8 ships no token secret in conf, and signs with the one inside its jar
         Map<String, String> defaults = new TreeMap<>(jar.map(ServerJar::defaults).orElse(Map.of()));
@@ -106,7 +106,7 @@ public final class RunningServer {
             for (String ending : List.of(".yml", ".yaml")) {
                 Path yaml = Path.of(name.replaceFirst("\\.(properties|ya?ml)$", "") + ending);
                 if (Files.exists(yaml)) {
-                    throw new CompanionRefusal(
+                    throw new Refusal(
                             ("the server also loads %s, and only properties files can be read. Move"
                                             + " its settings into conf/application.properties.")
                                     .formatted(yaml));

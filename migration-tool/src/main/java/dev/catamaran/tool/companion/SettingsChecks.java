@@ -3,6 +3,7 @@ package dev.catamaran.tool.companion;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +160,7 @@ final class SettingsChecks {
             if (nacos.isPresent()) {
                 Distribution.read(nacos.get());
             }
-        } catch (CompanionRefusal | SchemaException refusal) {
+        } catch (Refusal | SchemaException refusal) {
             String[] sentences = String.valueOf(refusal.getMessage()).split("\\. (?=[A-Z])", 2);
             findings.add(
                     new Finding(

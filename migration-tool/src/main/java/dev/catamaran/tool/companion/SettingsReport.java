@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ public record SettingsReport(
             }
         } catch (NacosProperties.UnresolvedException unreadable) {
             findings.add(CompanionSettings.unreadable(home.toString(), unreadable));
-        } catch (CompanionRefusal conflict) {
+        } catch (Refusal conflict) {
             logins = true;
             findings.add(
                     new Finding(

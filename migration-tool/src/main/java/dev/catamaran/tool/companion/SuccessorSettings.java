@@ -7,6 +7,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +32,7 @@ public final class SuccessorSettings {
      */
     public static List<String> write(
             Path distribution, Path memberHome, Member address, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         try {
             return write(
                     Distribution.read(distribution).folder(),
@@ -39,15 +40,15 @@ public final class SuccessorSettings {
                     address,
                     environment);
         } catch (SchemaException e) {
-            throw new CompanionRefusal(String.valueOf(e.getMessage()));
+            throw new Refusal(String.valueOf(e.getMessage()));
         } catch (NacosProperties.UnresolvedException e) {
-            throw new CompanionRefusal("in %s, %s.".formatted(memberHome, e.getMessage()));
+            throw new Refusal("in %s, %s.".formatted(memberHome, e.getMessage()));
         }
     }
 
     private static List<String> write(
             Path folder, MemberHome member, Member address, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         Path file = folder.resolve("conf/application.properties");
         Path original = file.resolveSibling("application.properties.dist");
         CompanionSettings derived = member.derive();

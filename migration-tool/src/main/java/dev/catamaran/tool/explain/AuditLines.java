@@ -2,11 +2,9 @@ package dev.catamaran.tool.explain;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.home.TreeManifest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -105,11 +103,6 @@ public record AuditLines(String source, SortedMap<Long, String> lines, Optional<
     }
 
     private static String sha256(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return TreeManifest.sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -25,8 +25,18 @@ public final class DurableFiles {
      */
     public static void replace(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".catamaran-tmp");
+        replace(file, temporary, () -> write(temporary, content));
+    }
+
+    /** Writes a temporary file and forces it. */
+    public interface Filler {
+        void fill() throws IOException;
+    }
+
+    /** The same through a temporary file in the same folder, which is gone afterwards. */
+    public static void replace(Path file, Path temporary, Filler filler) throws IOException {
         try {
-            write(temporary, content);
+            filler.fill();
             Files.move(
                     temporary,
                     file,

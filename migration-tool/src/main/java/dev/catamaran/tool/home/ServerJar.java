@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
@@ -23,6 +25,23 @@ public record ServerJar(MemberVersion version, Map<String, String> defaults) {
 
     /** Its place below a home. */
     public static final String PATH = "target/nacos-server.jar";
+
+    /** Opens the packages of {@code java.base} that Nacos's serializers reflect on. */
+    public static final List<String> ADD_OPENS =
+            Stream.of(
+                            "io",
+                            "lang",
+                            "lang.reflect",
+                            "math",
+                            "net",
+                            "text",
+                            "time",
+                            "util",
+                            "util.concurrent",
+                            "util.concurrent.atomic",
+                            "util.concurrent.locks")
+                    .map(name -> "--add-opens=java.base/java." + name + "=ALL-UNNAMED")
+                    .toList();
 
     /** Empty if the file is missing or is no Nacos server. */
     public static Optional<ServerJar> read(Path file) throws IOException {

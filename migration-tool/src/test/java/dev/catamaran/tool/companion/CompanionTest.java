@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ class CompanionTest {
                         false);
 
         assertThatThrownBy(() -> Companion.prepare(request, Map.of()))
-                .isInstanceOf(CompanionRefusal.class)
+                .isInstanceOf(Refusal.class)
                 .hasMessageContaining(reason)
                 .hasMessageNotContaining("hidden");
         assertThat(folder.resolve("member-companion")).doesNotExist();
@@ -124,7 +125,7 @@ class CompanionTest {
                 .hasMessageContaining("new or empty folder");
     }
 
-    private static Map<String, String> settings(String more) throws CompanionRefusal {
+    private static Map<String, String> settings(String more) throws Refusal {
         NacosProperties member =
                 new NacosProperties(
                         NacosProperties.parse((HOME + more).getBytes(UTF_8)), Map.of(), Map.of());

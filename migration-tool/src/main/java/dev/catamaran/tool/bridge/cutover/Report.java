@@ -1,5 +1,7 @@
 package dev.catamaran.tool.bridge.cutover;
 
+import static dev.catamaran.tool.model.Html.escape;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -190,9 +192,5 @@ public record Report(
                     }
                 });
         page.append("</table>\n");
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

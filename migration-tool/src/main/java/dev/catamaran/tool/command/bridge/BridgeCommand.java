@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.bridge;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -9,8 +8,6 @@ import picocli.CommandLine.Spec;
 /** The verbs for moving applications between two live clusters. */
 @Command(
         name = "bridge",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Keeps the services of two live clusters visible in both, while applications move"
                     + " from the old one to the new one."

@@ -5,7 +5,6 @@ import dev.catamaran.tool.bridge.cutover.BridgeTeardown;
 import dev.catamaran.tool.bridge.cutover.Report;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.TerminalProgress;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Mixin;
 /** Ends the bridging. */
 @Command(
         name = "finish",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Ends the bridging, if nobody uses the old cluster any more.",
             "",

@@ -6,7 +6,6 @@ import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cutover.Report;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.OutFile;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Option;
 /** Tells who still uses the old cluster. */
 @Command(
         name = "report",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Tells who still registers, subscribes or listens at the old cluster, by service and"
                     + " by address. Changes nothing.",

@@ -7,7 +7,6 @@ import dev.catamaran.tool.bridge.sync.BridgeStatus;
 import dev.catamaran.tool.bridge.sync.MetricsServer;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.TerminalProgress;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Spec;
 /** Runs a bridge until it is stopped. */
 @Command(
         name = "run",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Copies ephemeral instances both ways, and persistent ones from old to new, until it"
                     + " is stopped.",

@@ -3,11 +3,9 @@ package dev.catamaran.tool.command.common;
 import dev.catamaran.tool.live.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The login of the verbs that give orders. */
 public final class AdminLogin {
@@ -40,15 +38,6 @@ public final class AdminLogin {
 
     /** The admin token; empty if no file is named. */
     public String token(CommandSpec verb) throws IOException {
-        if (tokenFile == null) {
-            return "";
-        }
-        String token = new Passwords(SIDE, verb).password(tokenFile, Map.of());
-        if (!token.matches("[ -~]+")) {
-            throw new ParameterException(
-                    verb.commandLine(),
-                    tokenFile + " holds no token: it must be one line of ASCII text");
-        }
-        return token;
+        return tokenFile == null ? "" : new Passwords(SIDE, verb).token(tokenFile);
     }
 }

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.common;
 
-import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.LiveServer;
@@ -10,12 +9,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The login of the verbs that ask every server of a cluster. */
 public final class ClusterLogin {
@@ -42,14 +39,7 @@ public final class ClusterLogin {
             throws IOException {
         String context = located(servers, context(written));
         if (tokenFile != null) {
-            String token =
-                    SavedText.strip(new Passwords("FROM", verb).password(tokenFile, Map.of()));
-            if (!token.matches("[ -~]+")) {
-                throw new ParameterException(
-                        verb.commandLine(),
-                        tokenFile + " holds no token: it must be one line of ASCII text");
-            }
-            return new ClusterAccess(context, token);
+            return new ClusterAccess(context, new Passwords("FROM", verb).token(tokenFile));
         }
         Credentials credentials = user.credentials(System.getenv());
         return credentials.isNone()

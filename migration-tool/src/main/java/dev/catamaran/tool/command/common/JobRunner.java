@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CountDownLatch;
 
 /** Creates, claims and runs jobs in the name of this process. */
 public final class JobRunner {
@@ -48,9 +49,34 @@ public final class JobRunner {
         String resume = "catamaran jobs resume " + job.id() + option;
         err.println("job " + job.id() + "; if it is interrupted, go on by: " + resume);
         err.flush();
-        try (JobInterruption interruption = JobInterruption.of(claim, resume, err)) {
-            interruption.watch();
+        ShutdownHook hook = new ShutdownHook("interruption", () -> interrupted(claim, resume));
+        try {
             return migration.run(journal, claim, job);
+        } finally {
+            if (!hook.remove()) {
+                awaitExit();
+            }
+        }
+    }
+
+    /** Gives the job back, so that no further write begins, and says how to go on. */
+    private void interrupted(Claim claim, String resume) {
+        try {
+            claim.release();
+        } catch (IOException e) {
+            // the embedded database may close faster; then this process is soon known to be dead
+        }
+        err.println();
+        err.println("interrupted: what was written stands. Go on by: " + resume);
+        err.flush();
+    }
+
+    /** The hook has said all; a report of the failure that it caused would only mislead. */
+    private static void awaitExit() {
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -48,6 +48,16 @@ public record Passwords(String side, CommandSpec spec) {
         return new Credentials(user, password);
     }
 
+    String token(Path file) throws IOException {
+        String token = password(file, Map.of());
+        if (!token.matches("[ -~]+")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    file + " holds no token: it must be one line of ASCII text");
+        }
+        return token;
+    }
+
     String password(@Nullable Path file, Map<String, String> environment) throws IOException {
         if (file == null) {
             return environment.getOrDefault("CATAMARAN_" + side + "_PASSWORD", "");

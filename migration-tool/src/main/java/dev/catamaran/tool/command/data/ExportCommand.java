@@ -4,7 +4,6 @@ import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.SourceLogin;
 import dev.catamaran.tool.command.common.TerminalProgress;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.config.ConfigExport;
 import dev.catamaran.tool.config.ConfigServer;
 import dev.catamaran.tool.config.ConfigSource;
@@ -43,8 +42,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Writes the records of a home or of a live server into a file. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Writes everything persistent of a stopped server's home, or of a live server, into a"
                     + " file of JSON lines, which migrate and verify read. The source is only read."

@@ -7,7 +7,6 @@ import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.SourceLogin;
 import dev.catamaran.tool.command.common.TargetLogin;
 import dev.catamaran.tool.command.common.TerminalProgress;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.config.OnConflict;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.NoJournalException;
@@ -42,8 +41,6 @@ import picocli.CommandLine.Spec;
 /** Carries the records of a home, an export or a live server to a live server. */
 @Command(
         name = "migrate",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Carries everything persistent to a live server: services, clusters with their health"
                     + " checkers, instances, what operators set for them, of all namespaces and"

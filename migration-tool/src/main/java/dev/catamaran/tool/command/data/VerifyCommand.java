@@ -5,7 +5,6 @@ import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.SourceLogin;
 import dev.catamaran.tool.command.common.TargetLogin;
 import dev.catamaran.tool.command.common.TerminalProgress;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.config.ConfigComparison;
 import dev.catamaran.tool.config.ConfigSource;
 import dev.catamaran.tool.config.Part;
@@ -38,8 +37,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Compares any two sources of records. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Compares two sources, each a home of a stopped server, an export file or the address"
                     + " of a live server, field by field. Both are only read. With --include also"

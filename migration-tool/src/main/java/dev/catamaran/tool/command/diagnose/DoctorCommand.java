@@ -4,7 +4,6 @@ import dev.catamaran.tool.command.common.ClusterLogin;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.MemberUrl;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.explain.Explain;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.plan.VersionRange;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Spec;
 /** Tells what is wrong with a running cluster, and what would go wrong at the next step. */
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Tells what is wrong with a running cluster, and what would go wrong next.",
             "",

@@ -4,7 +4,6 @@ import dev.catamaran.tool.command.common.ClusterLogin;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.MemberUrl;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.explain.Explain;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Spec;
 /** Tells what moved a cluster, why, and what to do about it. */
 @Command(
         name = "explain",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Tells what moved a cluster between 1.x and 2.x, or what holds it, and why.",
             "",

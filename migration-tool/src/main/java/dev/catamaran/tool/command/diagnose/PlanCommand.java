@@ -4,7 +4,6 @@ import dev.catamaran.tool.command.common.ClusterLogin;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.MemberUrl;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.explain.LiveVersion;
 import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.RefusedException;
@@ -33,8 +32,6 @@ import picocli.CommandLine.Spec;
 /** Plans the way from one version to another. */
 @Command(
         name = "plan",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Plans the way from one version of Nacos to another and changes nothing: hops and why,"
                     + " hard stops, what to prepare, commands, how long, and from where there is no"

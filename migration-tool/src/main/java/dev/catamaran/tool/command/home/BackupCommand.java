@@ -6,7 +6,6 @@ import dev.catamaran.tool.backup.BackupStore;
 import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.TreeManifest;
 import dev.catamaran.tool.home.TypedPath;
@@ -31,8 +30,6 @@ import picocli.CommandLine.Spec;
 /** Takes, lists and checks backups of homes. */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Takes a backup of a stopped home: its data and conf folders.",
             "",
@@ -143,8 +140,6 @@ public final class BackupCommand implements Callable<Integer> {
     /** Lists the backups of a store. */
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
-            versionProvider = ToolVersion.class,
             description = "Lists the backups of a store, oldest first.",
             footer = {"", "Example:", "  catamaran backup list /backup/nacos"})
     static final class ListThem implements Callable<Integer> {
@@ -193,8 +188,6 @@ public final class BackupCommand implements Callable<Integer> {
     /** Reads backups whole and compares them with their manifests. */
     @Command(
             name = "verify",
-            mixinStandardHelpOptions = true,
-            versionProvider = ToolVersion.class,
             description =
                     "Reads backups whole and compares every content with its name. Exit code 1 when"
                             + " one is damaged.",

@@ -1,13 +1,15 @@
 package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.Failures;
-import dev.catamaran.tool.command.common.Interruption;
 import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.command.common.ShutdownHook;
 import dev.catamaran.tool.job.JournalException;
 import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -40,7 +42,14 @@ public final class HomeRun {
     }
 
     static int guarded(CommandSpec spec, Replies replies, Told told, Work work) {
-        Interruption interruption = Interruption.tell(spec, told.homes(), replies::resume);
+        ShutdownHook hook =
+                new ShutdownHook(
+                        "interruption",
+                        () ->
+                                interrupted(
+                                        spec.commandLine().getErr(),
+                                        told.homes(),
+                                        replies.resume()));
         try {
             return work.run();
         } catch (JournalException e) {
@@ -56,7 +65,19 @@ public final class HomeRun {
         } catch (IOException e) {
             return replies.failed(Failures.text(e), told.afterFailure().get());
         } finally {
-            interruption.over();
+            hook.remove();
         }
+    }
+
+    private static void interrupted(PrintWriter err, List<Path> homes, Optional<String> resume) {
+        if (!homes.isEmpty()) {
+            err.println(
+                    "Interrupted. Start no server before you asked what is live: catamaran rebuild"
+                            + " status "
+                            + String.join(" ", homes.stream().map(Path::toString).toList()));
+        }
+        resume.ifPresent(
+                how -> err.println((homes.isEmpty() ? "Interrupted. " : "") + "Go on by: " + how));
+        err.flush();
     }
 }

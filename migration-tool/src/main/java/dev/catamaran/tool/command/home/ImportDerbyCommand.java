@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -18,8 +17,6 @@ import picocli.CommandLine.Spec;
 /** Copies the embedded database of stopped homes into MySQL or MariaDB, as a job. */
 @Command(
         name = "import-derby",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Copies the embedded Derby database of a stopped server into an empty MySQL or MariaDB"
                     + " database: configs, history, namespaces, users and permissions.",

@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.command.data.ExportCommand;
 import dev.catamaran.tool.home.HomeFinding;
 import dev.catamaran.tool.home.HomeInspection;
@@ -39,8 +38,6 @@ import tools.jackson.databind.node.ArrayNode;
 /** Tells what homes hold, without changing them. */
 @Command(
         name = "inspect",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Tells what a server's home holds and whether it is whole: which version wrote it, its"
                     + " raft groups with term, vote, entries and members, its records in both"

@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.RebuildPlan;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Spec;
 /** Carries a plan out. */
 @Command(
         name = "apply",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Carries a plan out over the homes of this machine.",
             "",

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.home;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -9,8 +8,6 @@ import picocli.CommandLine.Spec;
 /** The verbs round a change of addresses. */
 @Command(
         name = "rebuild",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Changes the addresses in the protocol data of stopped servers, without losing an"
                     + " entry, and undoes it.",

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.OutFile;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.HomeFacts;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Spec;
 /** Writes what a plan must know of a home into a small file. */
 @Command(
         name = "fingerprint",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description =
                 "Writes what rebuild plan must know of a home into a small JSON file, to be carried"
                         + " to the machine where the plan is made. It holds no records.",

@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.GroupWork;
 import dev.catamaran.tool.rebuild.disk.Rebuilds;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Spec;
 /** Removes what rebuilt homes keep for an undo. */
 @Command(
         name = "forget",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Removes the data that rebuilt homes keep for an undo, which gives its room back.",
             "",

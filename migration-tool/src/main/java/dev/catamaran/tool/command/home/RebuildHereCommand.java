@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.rebuild.AddressMap;
@@ -35,8 +34,6 @@ import picocli.CommandLine.Spec;
 /** All steps at once for a server on its own. */
 @Command(
         name = "here",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Rebuilds the home of a server on its own (standalone, container) whose address"
                     + " changed.",

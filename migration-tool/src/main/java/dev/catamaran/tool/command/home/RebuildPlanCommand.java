@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.OutFile;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.model.Member;
@@ -40,8 +39,6 @@ import picocli.CommandLine.Spec;
 /** Checks all homes together and writes down what a rebuild would do. */
 @Command(
         name = "plan",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Checks the homes of all members together and writes a plan. Changes nothing.",
             "",

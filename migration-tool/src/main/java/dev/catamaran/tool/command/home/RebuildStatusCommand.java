@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.HomeStatus;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Spec;
 /** Says which version of each home is live. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Says whether the old or the rebuilt data of each home is live, and what to do.",
             "",

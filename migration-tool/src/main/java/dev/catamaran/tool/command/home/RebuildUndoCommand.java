@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.GroupWork;
 import dev.catamaran.tool.rebuild.disk.Rebuilds;
@@ -25,8 +24,6 @@ import picocli.CommandLine.Spec;
 /** Gives homes back what they had before their last rebuild. */
 @Command(
         name = "undo",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Gives homes back what they had before their last rebuild, to the byte. With --id it"
                     + " goes back behind an earlier one, once the later ones are undone.",

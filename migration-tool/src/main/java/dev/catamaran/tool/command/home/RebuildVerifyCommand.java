@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.home;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.RebuildCheck;
 import java.nio.file.Path;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Spec;
 /** Proves that homes still hold what the rebuild left in them. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Proves that rebuilt homes hold every entry that the rebuild left in them, before the"
                     + " first start or any time later.",

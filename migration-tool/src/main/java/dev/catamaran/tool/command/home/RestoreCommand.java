@@ -3,7 +3,6 @@ package dev.catamaran.tool.command.home;
 import dev.catamaran.tool.backup.BackupStore;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Spec;
 /** Makes a home out of a backup. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Makes a home out of a backup. Nothing is overwritten: HOME must not exist or be"
                     + " empty.",

@@ -3,7 +3,6 @@ package dev.catamaran.tool.command.home;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.schema.SchemaMigration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Spec;
 /** Brings a database to a Nacos version, as a job. */
 @Command(
         name = "apply",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Brings a MySQL or MariaDB database to a Nacos version while its servers run.",
             "",

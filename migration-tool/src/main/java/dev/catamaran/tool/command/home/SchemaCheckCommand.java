@@ -3,7 +3,6 @@ package dev.catamaran.tool.command.home;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.Gap;
@@ -31,8 +30,6 @@ import picocli.CommandLine.Spec;
 /** Says which Nacos versions can use a database. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description =
                 "Says which Nacos versions can start on a database, which can write to it, and why"
                         + " the others cannot. Changes nothing.",

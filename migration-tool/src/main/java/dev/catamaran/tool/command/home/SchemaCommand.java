@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.home;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -9,8 +8,6 @@ import picocli.CommandLine.Spec;
 /** The verbs for the config database. */
 @Command(
         name = "schema",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Checks, extends and dumps the Nacos config database, and fills it from"
                     + " embedded Derby.",

@@ -3,7 +3,6 @@ package dev.catamaran.tool.command.home;
 import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.OutFile;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaException;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Spec;
 /** Backs the config database up on a host without mysqldump. */
 @Command(
         name = "dump",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description =
                 "Writes Nacos's tables to an SQL script, from one snapshot and while the servers"
                         + " run. Only its owner can read the file.",

@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.home;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.Gap;
 import dev.catamaran.tool.schema.NacosDatabase;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Spec;
 /** Prints the DDL that {@code schema apply} would run. */
 @Command(
         name = "plan",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description =
                 "Prints the DDL that brings a database to a Nacos version, as a script for a DBA,"
                         + " and names the steps that lock a table. Changes nothing.",

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.jobs;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -9,8 +8,6 @@ import picocli.CommandLine.Spec;
 /** The journal of jobs. */
 @Command(
         name = "jobs",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = "Tells of jobs, finished and unfinished, and resumes them.",
         synopsisSubcommandLabel = "(list | show | resume | export)",
         subcommands = {

@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.jobs;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.JournalOptions;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import java.io.IOException;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Spec;
 /** Prints the whole history. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = "Prints all jobs with all their steps as JSON, one job a line, for archives.",
         footer = {"", "Example:", "  catamaran jobs export > jobs.jsonl"})
 final class JobsExportCommand implements Callable<Integer> {

@@ -4,7 +4,6 @@ import static java.util.Locale.ROOT;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.JournalOptions;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
@@ -28,8 +27,6 @@ import tools.jackson.databind.node.ArrayNode;
 /** Lists jobs, the newest first. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = "Lists jobs, the newest first.",
         footer = {"", "Example:", "  catamaran jobs list --state failed,interrupted --json"})
 final class JobsListCommand implements Callable<Integer> {

@@ -7,7 +7,6 @@ import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.command.common.SourceLogin;
 import dev.catamaran.tool.command.common.TargetLogin;
 import dev.catamaran.tool.command.common.TerminalProgress;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.command.data.MigrateCommand;
 import dev.catamaran.tool.command.data.MigrationPrinter;
 import dev.catamaran.tool.command.home.HomeJob;
@@ -45,8 +44,6 @@ import picocli.CommandLine.Spec;
 /** Goes on with a job that was interrupted, has failed, or waits. */
 @Command(
         name = "resume",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Goes on with a job that was interrupted, has failed, or waits to be run.",
             "",

@@ -3,7 +3,6 @@ package dev.catamaran.tool.command.jobs;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import java.io.IOException;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Spec;
 /** Tells everything about one job. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = "Tells everything about one job: order, plan, steps, digests, outcome.",
         footer = {"", "Example:", "  catamaran jobs show 20261125-102738-7f3a9c"})
 final class JobsShowCommand implements Callable<Integer> {

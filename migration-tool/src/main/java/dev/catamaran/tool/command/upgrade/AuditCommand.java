@@ -5,7 +5,6 @@ import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.MemberUrl;
 import dev.catamaran.tool.command.common.OutFile;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.explain.AuditLines;
 import dev.catamaran.tool.explain.AuditReader;
 import dev.catamaran.tool.explain.AuditStory;
@@ -32,8 +31,6 @@ import picocli.CommandLine.Spec;
 /** Fetches what is on record of a cluster, and proves that none of it was changed. */
 @Command(
         name = "audit",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Prints who ordered what and what became of it, and proves that it is whole.",
             "",

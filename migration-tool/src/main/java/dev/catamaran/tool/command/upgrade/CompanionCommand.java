@@ -5,10 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.companion.Companion;
-import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -31,8 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Prepares a Nacos server that serves configuration and logins for the members, and starts it. */
 @Command(
         name = "companion",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Prepares a Nacos server that serves configuration and logins for the members.",
             "",
@@ -123,7 +120,7 @@ public final class CompanionCommand implements Callable<Integer> {
                                     java.toAbsolutePath().toString(),
                                     start),
                             System.getenv());
-        } catch (CompanionRefusal refusal) {
+        } catch (Refusal refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
         print(companion);

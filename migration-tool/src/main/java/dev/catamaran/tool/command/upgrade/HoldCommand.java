@@ -1,7 +1,6 @@
 package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.MemberOptions;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.admin.MemberStatus;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Spec;
 /** Holds a cluster in its phase. */
 @Command(
         name = "hold",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Blocks every move between phases until catamaran release.",
             "",

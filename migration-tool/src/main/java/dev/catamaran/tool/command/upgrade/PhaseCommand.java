@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.command.common.MemberOptions;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.MemberStatus;
 import dev.catamaran.tool.live.admin.Order;
@@ -24,8 +23,6 @@ import picocli.CommandLine.Spec;
 /** Moves a cluster to another phase. */
 @Command(
         name = "phase",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Moves a cluster one phase forward or back, and waits until it is there.",
             "",

@@ -8,6 +8,7 @@ import dev.catamaran.tool.home.HomeReader;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.members.LocalCluster;
 import dev.catamaran.tool.members.PortAllocator;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.rehearse.Rehearsal;
 import dev.catamaran.tool.rehearse.RehearsalSettings;
 import dev.catamaran.tool.rehearse.plan.RehearsalPlan;
@@ -16,7 +17,6 @@ import dev.catamaran.tool.rehearse.report.HtmlReport;
 import dev.catamaran.tool.rehearse.report.JsonReport;
 import dev.catamaran.tool.rehearse.report.RehearsalReport;
 import dev.catamaran.tool.rehearse.report.TextReport;
-import dev.catamaran.tool.rehearse.upgrade.RehearsalRefusal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -38,8 +38,6 @@ import picocli.CommandLine.Spec;
 /** Plays the whole upgrade on this machine, with members that are killed, and judges it. */
 @Command(
         name = "rehearse",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Plays the whole staged upgrade on this machine and proves that nothing is lost.",
             "",
@@ -146,7 +144,7 @@ public final class RehearseCommand implements Callable<Integer> {
         }
         try {
             return withNacos.run(spec, base, from, launch.get(), page, json);
-        } catch (RehearsalRefusal refusal) {
+        } catch (Refusal refusal) {
             return refuse(String.valueOf(refusal.getMessage()));
         }
     }

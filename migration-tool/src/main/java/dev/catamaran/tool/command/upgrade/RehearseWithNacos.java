@@ -6,8 +6,8 @@ import dev.catamaran.tool.command.common.OrderlyExit;
 import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.members.LaunchSpec;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.rehearse.upgrade.NacosBuild;
-import dev.catamaran.tool.rehearse.upgrade.RehearsalRefusal;
 import dev.catamaran.tool.rehearse.upgrade.UpgradeRehearsal;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -73,7 +73,7 @@ final class RehearseWithNacos {
             LaunchSpec launch,
             @Nullable Path page,
             boolean json)
-            throws IOException, RehearsalRefusal {
+            throws IOException, Refusal {
         UpgradeRehearsal rehearsal =
                 new UpgradeRehearsal(
                         NacosBuild.old(Optional.ofNullable(old).orElseThrow(), oldJava(verb)),

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.MemberOptions;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.admin.MemberStatus;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Spec;
 /** Lifts a hold. */
 @Command(
         name = "release",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Lifts a hold, so that the cluster can move between phases again.",
             "",

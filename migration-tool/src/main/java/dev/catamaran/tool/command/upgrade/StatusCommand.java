@@ -2,7 +2,6 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.MemberOptions;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.MemberStatus;
@@ -27,8 +26,6 @@ import tools.jackson.databind.JsonNode;
 /** Shows where a cluster stands. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Shows a cluster's phase, its servers, and what the next step waits for.",
             "",

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.upgrade;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.UpgradeCheck;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Spec;
 /** Finds what would stop an upgrade, before it begins. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Finds everything that would stop the upgrade, each with its remedy.",
             "",

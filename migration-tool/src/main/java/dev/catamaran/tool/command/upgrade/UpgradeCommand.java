@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.upgrade;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -11,8 +10,6 @@ import picocli.CommandLine.Spec;
 /** Takes a cluster from Nacos 1.x to 2.x. */
 @Command(
         name = "upgrade",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         subcommands = {
             UpgradeInitCommand.class,
             UpgradeCheckCommand.class,

@@ -3,9 +3,8 @@ package dev.catamaran.tool.command.upgrade;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.home.HomeRefusal;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Spec;
 /** The part of an upgrade that runs on a node. */
 @Command(
         name = "home",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Makes the home of a stopped server ready for the next one.",
             "",
@@ -112,12 +109,12 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                 return ExitCodes.DONE;
             }
             return new Replies(spec, json).done(change().lines().toList(), List.of());
-        } catch (HomeRefusal refusal) {
+        } catch (Refusal refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
     }
 
-    private String change() throws IOException, HomeRefusal {
+    private String change() throws IOException, Refusal {
         if (action.equals("for-nacos2")) {
             if (nacos == null || Member.parse(address).isEmpty()) {
                 throw wrong("for-nacos2 needs --nacos DIR and --address HOST:PORT");

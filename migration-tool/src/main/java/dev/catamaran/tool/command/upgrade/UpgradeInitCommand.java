@@ -4,7 +4,6 @@ import dev.catamaran.tool.command.common.AdminLogin;
 import dev.catamaran.tool.command.common.MemberOptions;
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.RefusedException;
@@ -38,8 +37,6 @@ import picocli.CommandLine.Spec;
 /** Writes an upgrade file for a running cluster. */
 @Command(
         name = "init",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Writes the upgrade file for a running cluster, which is only read.",
             "",

@@ -1,9 +1,8 @@
 package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.ExitCodes;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.node.PortCheck;
+import dev.catamaran.tool.upgrade.node.PortProbe;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -22,8 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the ports between the nodes; it runs on all of them at once. */
 @Command(
         name = "ports",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Tests the HTTP, raft and gRPC ports between this node and its peers.",
             "",
@@ -49,7 +46,7 @@ final class UpgradePortsCommand implements Callable<Integer> {
         @Override
         public Member convert(String text) {
             return Member.parse(text)
-                    .filter(server -> server.port() + PortCheck.HIGHEST_OFFSET <= 65_535)
+                    .filter(server -> server.port() + PortProbe.HIGHEST_OFFSET <= 65_535)
                     .orElseThrow(
                             () ->
                                     new TypeConversionException(
@@ -80,8 +77,8 @@ final class UpgradePortsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (PortCheck check = PortCheck.listen(self)) {
-            Result result = new Result(check.inUse(), PortCheck.unreachable(peers, LIMIT));
+        try (PortProbe check = PortProbe.listen(self)) {
+            Result result = new Result(check.inUse(), PortProbe.unreachable(peers, LIMIT));
             PrintWriter out = spec.commandLine().getOut();
             if (json) {
                 out.println(JsonMapper.shared().writeValueAsString(result));

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.Replies;
-import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.node.TrialStart;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Spec;
 /** Starts a node's Nacos 2.x once, while there is still a way back. */
 @Command(
         name = "prove",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Starts Nacos 2.x once with this node's settings, apart from the cluster.",
             "",

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.upgrade;
 
-import dev.catamaran.tool.command.common.ToolVersion;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -11,8 +10,6 @@ import picocli.CommandLine.Spec;
 /** Returns a cluster to Nacos 1.x. */
 @Command(
         name = "rollback",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Returns a cluster to Nacos 1.x from any step before FINALIZED.",
             "",

@@ -4,13 +4,12 @@ import dev.catamaran.registry.settings.LoginHints;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.command.common.ToolVersion;
-import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.companion.PrivateFile;
 import dev.catamaran.tool.companion.RunningServer;
 import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
@@ -32,8 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads the real settings of a Nacos server, and tells what an upgrade does with each. */
 @Command(
         name = "settings",
-        mixinStandardHelpOptions = true,
-        versionProvider = ToolVersion.class,
         description = {
             "Reads a server's real settings, and tells what becomes of each.",
             "",
@@ -109,12 +106,12 @@ final class UpgradeSettingsCommand implements Callable<Integer> {
                             salt,
                             System.getenv()));
             return ExitCodes.DONE;
-        } catch (CompanionRefusal | SchemaException refusal) {
+        } catch (Refusal | SchemaException refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
     }
 
-    private DatabaseSettings read() throws IOException, CompanionRefusal {
+    private DatabaseSettings read() throws IOException, Refusal {
         if (pid == null) {
             return save == null
                     ? DatabaseSettings.read(home, System.getenv())

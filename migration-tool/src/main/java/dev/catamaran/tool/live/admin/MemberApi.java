@@ -67,10 +67,7 @@ public final class MemberApi implements AutoCloseable {
      * @throws IOException if the member does not answer, or not in this form
      */
     public ClusterStatus status(String member) throws IOException {
-        Reply reply = get(member, "/status");
-        if (!reply.isOk()) {
-            throw new IOException(member + " answered " + reply.status() + ": " + reply.text());
-        }
+        Reply reply = get(member, BASE + "/status");
         try {
             return ClusterStatus.read(tree(reply.text()));
         } catch (IllegalArgumentException e) {
@@ -84,10 +81,7 @@ public final class MemberApi implements AutoCloseable {
      * @throws IOException if the member does not answer, or not in this form
      */
     public RegistryTable records(String member, Stack stack) throws IOException {
-        Reply reply = get(member, "/records?stack=" + stack.name().toLowerCase(Locale.ROOT));
-        if (!reply.isOk()) {
-            throw new IOException(member + " answered " + reply.status() + ": " + reply.text());
-        }
+        Reply reply = get(member, BASE + "/records?stack=" + stack.name().toLowerCase(Locale.ROOT));
         return RecordReader.read(reply.text()).table();
     }
 
@@ -115,16 +109,7 @@ public final class MemberApi implements AutoCloseable {
     public Map<String, Boolean> health(String member, String group, String service)
             throws IOException {
         String name = URLEncoder.encode(group + "@@" + service, StandardCharsets.UTF_8);
-        Reply reply =
-                send(
-                        new HttpGet(
-                                "http://"
-                                        + member
-                                        + "/nacos/v1/ns/instance/list?serviceName="
-                                        + name));
-        if (!reply.isOk()) {
-            throw new IOException(member + " answered " + reply.status() + ": " + reply.text());
-        }
+        Reply reply = get(member, "/nacos/v1/ns/instance/list?serviceName=" + name);
         try {
             List<Host> hosts = json.readValue(reply.text(), InstanceList.class).hosts();
             Map<String, Boolean> health = new HashMap<>();
@@ -142,7 +127,11 @@ public final class MemberApi implements AutoCloseable {
     private record Host(String ip, int port, boolean healthy) {}
 
     private Reply get(String member, String path) throws IOException {
-        return send(new HttpGet("http://" + member + BASE + path));
+        Reply reply = send(new HttpGet("http://" + member + path));
+        if (!reply.isOk()) {
+            throw new IOException(member + " answered " + reply.status() + ": " + reply.text());
+        }
+        return reply;
     }
 
     private JsonNode tree(String text) throws IOException {

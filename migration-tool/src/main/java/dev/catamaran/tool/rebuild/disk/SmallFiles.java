@@ -1,6 +1,10 @@
 package dev.catamaran.tool.rebuild.disk;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.model.ClusterConf;
 import dev.catamaran.tool.model.Finding;
@@ -169,26 +173,18 @@ final class SmallFiles {
      */
     static void replace(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".catamaran-new");
-        try {
-            Files.copy(
-                    file,
-                    temporary,
-                    java.nio.file.StandardCopyOption.COPY_ATTRIBUTES,
-                    java.nio.file.StandardCopyOption.REPLACE_EXISTING,
-                    LinkOption.NOFOLLOW_LINKS);
-            dev.catamaran.tool.home.DurableFiles.write(temporary, content);
-            StageCopy.own(temporary, file);
-            Files.move(
-                    temporary,
-                    file,
-                    java.nio.file.StandardCopyOption.ATOMIC_MOVE,
-                    java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-        Path folder = file.getParent();
-        if (folder != null) {
-            dev.catamaran.tool.home.DurableFiles.sync(folder);
-        }
+        DurableFiles.replace(
+                file,
+                temporary,
+                () -> {
+                    Files.copy(
+                            file,
+                            temporary,
+                            COPY_ATTRIBUTES,
+                            REPLACE_EXISTING,
+                            LinkOption.NOFOLLOW_LINKS);
+                    DurableFiles.write(temporary, content);
+                    StageCopy.own(temporary, file);
+                });
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rehearse.report;
 
+import dev.catamaran.tool.model.Html;
 import dev.catamaran.tool.rehearse.applications.ApplicationFinding;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

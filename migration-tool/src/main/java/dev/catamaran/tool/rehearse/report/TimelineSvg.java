@@ -1,5 +1,6 @@
 package dev.catamaran.tool.rehearse.report;
 
+import dev.catamaran.tool.model.Html;
 import dev.catamaran.tool.rehearse.applications.VisibilitySample;
 import java.util.List;
 import java.util.Locale;

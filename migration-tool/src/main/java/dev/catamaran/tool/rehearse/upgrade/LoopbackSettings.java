@@ -3,6 +3,7 @@ package dev.catamaran.tool.rehearse.upgrade;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
@@ -68,7 +69,7 @@ record LoopbackSettings(Map<String, String> entries, boolean logins, Optional<Zo
 
     /** Reads a home's files and start script, or the saved reading of its process. */
     static LoopbackSettings read(Path home, Map<String, String> environment)
-            throws IOException, RehearsalRefusal {
+            throws IOException, Refusal {
         try {
             DatabaseSettings read = DatabaseSettings.read(home, environment);
             if (read.process().isPresent()) {
@@ -80,7 +81,7 @@ record LoopbackSettings(Map<String, String> entries, boolean logins, Optional<Zo
             }
             return of(new NacosProperties(files, scriptOptions(home), environment));
         } catch (SchemaException | NacosProperties.UnresolvedException e) {
-            throw new RehearsalRefusal(
+            throw new Refusal(
                     "the settings of %s cannot be read: %s".formatted(home, e.getMessage()));
         }
     }

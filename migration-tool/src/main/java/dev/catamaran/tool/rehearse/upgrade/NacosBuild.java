@@ -1,16 +1,15 @@
 package dev.catamaran.tool.rehearse.upgrade;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.model.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import java.util.zip.ZipException;
 
 /**
  * The jar of an unpacked Nacos distribution. The folder may be a production installation, so its
@@ -18,34 +17,20 @@ import java.util.zip.ZipException;
  */
 public record NacosBuild(Path folder, MemberVersion version, Path java) {
 
-    static final String JAR = "target/nacos-server.jar";
-
-    /** What the serializers of Nacos 1.x reach into; Java 8 ignores these options. */
-    private static final List<String> OPENED =
-            List.of(
-                    "io",
-                    "lang",
-                    "lang.reflect",
-                    "math",
-                    "net",
-                    "text",
-                    "time",
-                    "util",
-                    "util.concurrent",
-                    "util.concurrent.atomic");
+    static final String JAR = ServerJar.PATH;
 
     /** The Nacos 1.x of {@code --old}. */
-    public static NacosBuild old(Path folder, Path java) throws IOException, RehearsalRefusal {
+    public static NacosBuild old(Path folder, Path java) throws IOException, Refusal {
         NacosBuild build = open("--old", folder, java);
         MemberVersion version = build.version();
         if (version.major() != 1 || version.minor() != 4 || version.patch() == 0) {
-            throw new RehearsalRefusal(
+            throw new Refusal(
                     ("--old %s is Nacos %s. Name a 1.4.1 or later 1.4; for other versions, leave"
                          + " --old and --new out to rehearse the phases on your records.")
                             .formatted(folder, version));
         }
         if (build.schema().isEmpty()) {
-            throw new RehearsalRefusal(
+            throw new Refusal(
                     "--old %s lacks conf/nacos-mysql.sql. Unpack the distribution again."
                             .formatted(folder));
         }
@@ -53,10 +38,10 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
     }
 
     /** The Nacos 2.x of {@code --new}. */
-    public static NacosBuild next(Path folder, Path java) throws IOException, RehearsalRefusal {
+    public static NacosBuild next(Path folder, Path java) throws IOException, Refusal {
         NacosBuild build = open("--new", folder, java);
         if (build.version().major() != 2 || build.version().minor() < 3) {
-            throw new RehearsalRefusal(
+            throw new Refusal(
                     "--new %s is Nacos %s. Name one from 2.3 to 2.5."
                             .formatted(folder, build.version()));
         }
@@ -64,31 +49,18 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
     }
 
     private static NacosBuild open(String option, Path named, Path java)
-            throws IOException, RehearsalRefusal {
+            throws IOException, Refusal {
         // an archive unpacks into a folder called nacos
         Path folder = Files.exists(named.resolve(JAR)) ? named : named.resolve("nacos");
         Optional<MemberVersion> version =
-                Files.isRegularFile(folder.resolve(JAR))
-                        ? version(folder.resolve(JAR))
-                        : Optional.empty();
+                ServerJar.read(folder.resolve(JAR)).map(ServerJar::version);
         if (version.isEmpty()) {
-            throw new RehearsalRefusal(
+            throw new Refusal(
                     ("%s %s is not a Nacos distribution. Unpack nacos-server-VERSION.tar.gz and"
                                     + " name the folder that holds %s.")
                             .formatted(option, named, JAR));
         }
         return new NacosBuild(folder.toRealPath(), version.get(), java);
-    }
-
-    private static Optional<MemberVersion> version(Path file) throws IOException {
-        try (JarFile jar = new JarFile(file.toFile())) {
-            return Optional.ofNullable(jar.getManifest())
-                    .map(manifest -> manifest.getMainAttributes())
-                    .map(main -> main.getValue(Attributes.Name.IMPLEMENTATION_VERSION))
-                    .flatMap(MemberVersion::parse);
-        } catch (ZipException notAJar) {
-            return Optional.empty();
-        }
     }
 
     /** The file that creates its tables in MySQL. */
@@ -102,7 +74,7 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
     /** The command that runs Nacos 1.x, which may have to do without Java 8 here. */
     List<String> oldCommand(Path home) {
         List<String> command = new ArrayList<>(List.of(java.toString()));
-        OPENED.forEach(name -> command.add("--add-opens=java.base/java." + name + "=ALL-UNNAMED"));
+        command.addAll(ServerJar.ADD_OPENS);
         command.addAll(arguments(home));
         return command;
     }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.rehearse.upgrade;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.jdbc.MysqlUrl;
+import dev.catamaran.tool.model.Refusal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,11 +28,11 @@ record PrivateDatabase(String url, String password) {
     /** The programs of MariaDB. */
     record Programs(Path installer, Path server) {
 
-        static Programs find(String path) throws RehearsalRefusal {
+        static Programs find(String path) throws Refusal {
             Optional<Path> installer = find(path, "mariadb-install-db");
             Optional<Path> server = find(path, "mariadbd");
             if (installer.isEmpty() || server.isEmpty()) {
-                throw new RehearsalRefusal(
+                throw new Refusal(
                         "a Nacos cluster needs a database, and the rehearsal never uses yours. It"
                                 + " starts a MariaDB of its own, but mariadbd is not on the PATH."
                                 + " Install MariaDB 10.5 or later (Debian: apt-get install"

@@ -2,9 +2,9 @@ package dev.catamaran.tool.rehearse.upgrade;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.companion.Companion;
-import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaMigration;
@@ -13,7 +13,6 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.home.HomeRefusal;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -155,7 +154,7 @@ record Servers(
                         processes.stop(address);
                 default -> throw new IllegalArgumentException("a rehearsal has no " + name.key());
             }
-        } catch (IOException | HomeRefusal | CompanionRefusal e) {
+        } catch (IOException | Refusal e) {
             throw new StepFailedException(name.key() + " for " + address + ": " + e.getMessage());
         }
     }
@@ -177,7 +176,7 @@ record Servers(
         }
     }
 
-    private void startCompanion() throws IOException, CompanionRefusal {
+    private void startCompanion() throws IOException, Refusal {
         Path home = folder.resolve("companion");
         Companion prepared =
                 Companion.prepare(

@@ -8,6 +8,7 @@ import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.members.PortAllocator;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -47,7 +48,7 @@ public final class UpgradeRehearsal {
      * @param homes the first of them that has settings gives them; otherwise the old Nacos does
      */
     public UpgradeRehearsal(NacosBuild old, NacosBuild next, LaunchSpec launch, List<Path> homes)
-            throws IOException, RehearsalRefusal {
+            throws IOException, Refusal {
         this.old = old;
         this.next = next;
         this.launch = launch;

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.home;
 
+import dev.catamaran.tool.model.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -35,7 +36,7 @@ final class RecordArchive {
     }
 
     /** Unpacks into a new folder by way of a spool file, and returns the number of files. */
-    static int extract(InputStream in, Path spool, Path folder) throws IOException, HomeRefusal {
+    static int extract(InputStream in, Path spool, Path folder) throws IOException, Refusal {
         Files.copy(in, spool);
         Files.createDirectory(folder);
         try (ZipFile zip = new ZipFile(spool.toFile())) {
@@ -58,7 +59,7 @@ final class RecordArchive {
             }
             return zip.size();
         } catch (ZipException e) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     ("standard input is not the whole output of catamaran upgrade home pack: %s."
                          + " Run both without a terminal: ssh -T, docker compose run -T, kubectl"
                          + " exec -i.")

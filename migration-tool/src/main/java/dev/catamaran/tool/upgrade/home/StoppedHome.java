@@ -2,13 +2,13 @@ package dev.catamaran.tool.upgrade.home;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.settings.NacosProperties;
-import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,15 +39,15 @@ public final class StoppedHome {
     }
 
     /** Opens a home that no server uses. */
-    public static StoppedHome at(Path home) throws IOException, HomeRefusal {
+    public static StoppedHome at(Path home) throws IOException, Refusal {
         if (!Files.isDirectory(home.resolve("data")) && !Files.isDirectory(home.resolve("conf"))) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     home + " is not a server's home. Name the folder that holds conf and data.");
         }
         HomeLayout layout = HomeLayout.of(home);
         Optional<HomeLocks.Attempt.InUse> lock = HomeLocks.look(layout);
         if (lock.isPresent()) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     ("a server still uses %s: it holds %s. The stop command must return only when"
                                     + " the process has ended.")
                             .formatted(home, lock.get().file()));
@@ -77,7 +77,7 @@ public final class StoppedHome {
     }
 
     /** Nacos 1.x cannot read Catamaran's raft logs, and a later attempt must not find them. */
-    public String forNacos1() throws IOException, HomeRefusal {
+    public String forNacos1() throws IOException, Refusal {
         requireNotFinalized();
         List<Path> moved = new ArrayList<>();
         for (String group : layout.groups()) {
@@ -100,22 +100,22 @@ public final class StoppedHome {
     }
 
     /** Writes the 1.x records as an archive. */
-    public void pack(OutputStream out) throws IOException, HomeRefusal {
+    public void pack(OutputStream out) throws IOException, Refusal {
         String phase = phase().orElse(Phase.LEGACY.name());
         if (!phase.equals(Phase.LEGACY.name())) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     ("%s was stopped in %s, so its 1.x files may lack writes. Start the members and"
                                     + " go down to LEGACY first.")
                             .formatted(layout.home(), phase));
         }
         if (!Files.isDirectory(layout.naming())) {
-            throw new HomeRefusal(layout.naming() + " does not exist. Name the leader's home.");
+            throw new Refusal(layout.naming() + " does not exist. Name the leader's home.");
         }
         RecordArchive.write(layout.naming(), out);
     }
 
     /** Replaces the 1.x records with those of an archive, once it has arrived whole. */
-    public String unpack(InputStream in) throws IOException, HomeRefusal {
+    public String unpack(InputStream in) throws IOException, Refusal {
         requireNotFinalized();
         Path incoming = layout.data().resolve("naming-incoming");
         HomeCopy.remove(incoming);
@@ -139,7 +139,7 @@ public final class StoppedHome {
 
     /** Gives an unpacked Nacos 2.x this home's address, member list, database, logins and data. */
     public String forNacos2(Path nacos, Member address, Map<String, String> environment)
-            throws IOException, HomeRefusal {
+            throws IOException, Refusal {
         Path target = nacos.toAbsolutePath().normalize();
         Path data = target.resolve("data");
         boolean handedOver =
@@ -147,25 +147,19 @@ public final class StoppedHome {
                         && (!Files.exists(layout.data()) || Files.isSameFile(data, layout.data()));
         Optional<String> phase = handedOver ? phaseIn(data) : phase();
         if (!phase.equals(Optional.of(Phase.FINALIZED.name()))) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     layout.home()
                             + " is not the home of a FINALIZED member, so Nacos 2.x would start"
                             + " without its records. Finalize the cluster first.");
         }
         if (!handedOver && !children(data).isEmpty()) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     data + " holds data already. Move it away, or unpack Nacos 2.x again.");
         }
         if (!Files.isRegularFile(layout.clusterConf())) {
-            throw new HomeRefusal(
-                    layout.clusterConf() + " is missing. Write the member list into it.");
+            throw new Refusal(layout.clusterConf() + " is missing. Write the member list into it.");
         }
-        List<String> notes;
-        try {
-            notes = SuccessorSettings.write(target, layout.home(), address, environment);
-        } catch (CompanionRefusal refusal) {
-            throw new HomeRefusal(String.valueOf(refusal.getMessage()));
-        }
+        List<String> notes = SuccessorSettings.write(target, layout.home(), address, environment);
         DurableFiles.replace(
                 target.resolve("conf/cluster.conf"), Files.readAllBytes(layout.clusterConf()));
         if (!handedOver) {
@@ -177,12 +171,12 @@ public final class StoppedHome {
     }
 
     /** Undoes the hand-over of {@link #forNacos2}, with whatever Nacos 2.x has written since. */
-    public String backFromNacos2(Path nacos) throws IOException, HomeRefusal {
+    public String backFromNacos2(Path nacos) throws IOException, Refusal {
         Path data = nacos.toAbsolutePath().normalize().resolve("data");
         Path own = layout.home().resolve("data");
         if (!Files.isRegularFile(data.resolve(STATE))) {
             if (!Files.isRegularFile(own.resolve(STATE))) {
-                throw new HomeRefusal(
+                throw new Refusal(
                         ("neither %s nor %s holds a member's data. Name the home and the Nacos 2.x"
                                         + " that for-nacos2 was given.")
                                 .formatted(own, data));
@@ -194,7 +188,7 @@ public final class StoppedHome {
             Files.delete(data);
         } else {
             if (Files.isRegularFile(own.resolve(STATE))) {
-                throw new HomeRefusal(
+                throw new Refusal(
                         "both %s and %s hold a member's data. Move the older one away."
                                 .formatted(own, data));
             }
@@ -225,9 +219,9 @@ public final class StoppedHome {
         DurableFiles.sync(data.resolveSibling("."));
     }
 
-    private void requireNotFinalized() throws IOException, HomeRefusal {
+    private void requireNotFinalized() throws IOException, Refusal {
         if (phase().equals(Optional.of(Phase.FINALIZED.name()))) {
-            throw new HomeRefusal(
+            throw new Refusal(
                     layout.home()
                             + " is FINALIZED, so its records are only in the 2.x store. catamaran"
                             + " migrate can carry them to a new 1.x cluster.");

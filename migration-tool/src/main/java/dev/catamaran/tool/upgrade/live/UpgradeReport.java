@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import static dev.catamaran.tool.model.Html.escape;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.upgrade.Canary;
@@ -233,9 +234,5 @@ public record UpgradeReport(
         return Stream.of(time, row.what(), row.node(), row.took(), row.text())
                 .map(cell -> "<td>" + escape(cell) + "</td>")
                 .collect(joining("", "<tr class=\"" + row.kind() + "\">", "</tr>\n"));
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.registry.settings.NacosProperties;
-import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
@@ -80,7 +80,7 @@ final class ScratchCopy implements AutoCloseable {
 
     /** Gives it the settings of a home, as the only member of a cluster at this address. */
     void configure(Path home, Member address, Map<String, String> environment)
-            throws IOException, CompanionRefusal {
+            throws IOException, Refusal {
         SuccessorSettings.write(folder, home, address, environment);
         Path file = folder.resolve("conf/application.properties");
         settings.putAll(NacosProperties.parse(Files.readAllBytes(file)));

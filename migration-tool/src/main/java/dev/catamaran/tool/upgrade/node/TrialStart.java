@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade.node;
 
-import dev.catamaran.tool.companion.CompanionRefusal;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.ServerCall;
 import dev.catamaran.tool.live.ServerReply;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.upgrade.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
             throw new IOException(javaHome + " has no bin/java. Name a JDK or JRE by --java-home.");
         }
         try (ScratchCopy copy = ScratchCopy.of(nacos, workDir)) {
-            copy.configure(home, PortCheck.freeLoopbackAddress(), environment);
+            copy.configure(home, PortProbe.freeLoopbackAddress(), environment);
             Credentials login = copy.hasLogins() ? admin.read() : Credentials.NONE;
             if (copy.hasLogins() && login.isNone()) {
                 throw new IOException(
@@ -86,7 +86,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
             }
             return "Nacos 2.x started with the settings of %s and served %s."
                     .formatted(node, login.isNone() ? "a config" : "a login and a config");
-        } catch (CompanionRefusal refusal) {
+        } catch (Refusal refusal) {
             throw new IOException(refusal.getMessage(), refusal);
         }
     }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.rehearse.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.catamaran.tool.model.Refusal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -59,7 +60,7 @@ class LoopbackSettingsTest {
     @Test
     void refusesALoginSwitchThatItCannotRead() {
         assertThatThrownBy(() -> read("server.port=8848", "java -Dnacos.core.auth.enabled=$LOGINS"))
-                .isInstanceOf(RehearsalRefusal.class)
+                .isInstanceOf(Refusal.class)
                 .hasMessageContaining("LOGINS");
     }
 

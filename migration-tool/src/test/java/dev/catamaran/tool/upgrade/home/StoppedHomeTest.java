@@ -7,6 +7,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.SampleHome;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,7 +71,7 @@ class StoppedHomeTest {
         for (byte[] bytes :
                 List.of(new byte[0], Arrays.copyOf(packed, packed.length / 2), damaged)) {
             assertThatThrownBy(() -> home("follower").unpack(new ByteArrayInputStream(bytes)))
-                    .isInstanceOf(HomeRefusal.class);
+                    .isInstanceOf(Refusal.class);
             assertThat(own).hasContent("term=1");
             assertThat(folder.resolve("follower/data").toFile().list()).containsExactly("naming");
         }

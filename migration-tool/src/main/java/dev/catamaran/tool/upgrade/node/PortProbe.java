@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * Listens on a node's free ports until it is closed, so that its peers can test the network before
  * any server uses them.
  */
-public final class PortCheck implements AutoCloseable {
+public final class PortProbe implements AutoCloseable {
 
     /** The most that a server's gRPC ports lie above its HTTP port. */
     public static final int HIGHEST_OFFSET = 1001;
@@ -28,7 +28,7 @@ public final class PortCheck implements AutoCloseable {
     private final List<ServerSocket> listeners = new ArrayList<>();
     private final List<Integer> inUse = new ArrayList<>();
 
-    private PortCheck() {}
+    private PortProbe() {}
 
     /** The HTTP, raft and two gRPC ports of a server. */
     static List<Integer> portsOf(Member server) {
@@ -37,8 +37,8 @@ public final class PortCheck implements AutoCloseable {
     }
 
     /** Listens on all interfaces, as the servers do. */
-    public static PortCheck listen(List<Member> servers) throws IOException {
-        PortCheck check = new PortCheck();
+    public static PortProbe listen(List<Member> servers) throws IOException {
+        PortProbe check = new PortProbe();
         for (int port : servers.stream().flatMap(it -> portsOf(it).stream()).distinct().toList()) {
             try {
                 ServerSocket listener = new ServerSocket(port);
@@ -84,7 +84,7 @@ public final class PortCheck implements AutoCloseable {
                                         Failsafe.with(retries).get(() -> connects(peer, port))
                                                 ? List.of()
                                                 : List.of(peer.host() + ":" + port),
-                                PortCheck::inBackground));
+                                PortProbe::inBackground));
             }
         }
         return attempts.stream().flatMap(attempt -> attempt.join().stream()).distinct().toList();
@@ -110,7 +110,7 @@ public final class PortCheck implements AutoCloseable {
         for (int attempt = 0; attempt < 100; attempt++) {
             Member address =
                     new Member("127.0.0.1", ThreadLocalRandom.current().nextInt(21_000, 31_000));
-            if (portsOf(address).stream().allMatch(PortCheck::isFree)) {
+            if (portsOf(address).stream().allMatch(PortProbe::isFree)) {
                 return address;
             }
         }

@@ -8,20 +8,20 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PortCheckTest {
+class PortProbeTest {
 
     @Test
     void listensOnTheFreePortsAndNamesTheOthers() throws Exception {
-        Member node = PortCheck.freeLoopbackAddress();
+        Member node = PortProbe.freeLoopbackAddress();
         ServerSocket server = new ServerSocket(node.port() + 1001);
         try (server;
-                PortCheck check = PortCheck.listen(List.of(node, node))) {
+                PortProbe check = PortProbe.listen(List.of(node, node))) {
             assertThat(check.inUse()).containsExactly(node.port() + 1001);
-            assertThat(PortCheck.unreachable(List.of(node), Duration.ofSeconds(30))).isEmpty();
+            assertThat(PortProbe.unreachable(List.of(node), Duration.ofSeconds(30))).isEmpty();
 
             server.close();
 
-            assertThat(PortCheck.unreachable(List.of(node), Duration.ofMillis(100)))
+            assertThat(PortProbe.unreachable(List.of(node), Duration.ofMillis(100)))
                     .containsExactly("127.0.0.1:" + (node.port() + 1001));
         }
     }

@@ -1,22 +1,22 @@
-package dev.catamaran.tool.rehearse.report;
+package dev.catamaran.tool.model;
 
 /** What HTML needs of text. */
-final class Html {
+public final class Html {
 
     private Html() {}
 
-    static String escape(String text) {
+    public static String escape(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;");
     }
 
-    static String cell(Object value) {
+    public static String cell(Object value) {
         return "<td>" + escape(String.valueOf(value)) + "</td>";
     }
 
-    static String number(Object value) {
+    public static String number(Object value) {
         return "<td class=\"n\">" + escape(String.valueOf(value)) + "</td>";
     }
 }
