@@ -160,6 +160,8 @@ class MemberApplication {
         // a peer that is killed ends hundreds of streams at once; jraft says what it means
         properties.put(
                 "logging.level.io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler", "off");
+        // would print a stack trace for each message that is refused while it arrives
+        properties.put("logging.level.io.grpc.netty.shaded.io.grpc.netty.NettyServerStream", "off");
         // tells again what its callers are told by the failed call
         properties.put("logging.level.org.apache.hc.client5.http.impl.async", "off");
         // tells each refusal of a database that is checked

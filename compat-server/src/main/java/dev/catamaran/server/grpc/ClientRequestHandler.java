@@ -16,6 +16,7 @@ import dev.catamaran.server.relay.RelayedConnection;
 import dev.catamaran.server.rpc.Desk;
 import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.Replies;
+import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.transition.Caller;
 import dev.catamaran.server.write.ReadView;
 import io.grpc.stub.StreamObserver;
@@ -31,16 +32,12 @@ import tools.jackson.databind.JsonNode;
 public final class ClientRequestHandler implements Desk {
     private static final int MAX_KEPT_SETUP_BYTES = 4_096;
 
-    /** A longer request is parsed only after its login is checked, and one at a time. */
-    private static final int LARGE_BYTES = 64 << 10;
-
     private final NamingService naming;
     private final ClientConnections connections;
     private final Supplier<Optional<String>> outOfService;
     private final Map<String, Handler> handlers;
     private final RequestGuard guard;
     private final GrpcRelay relay;
-    private final Object largeRequests = new Object();
 
     /**
      * The set-ups that name no module. The first configuration request has such a connection
@@ -117,7 +114,7 @@ public final class ClientRequestHandler implements Desk {
             if (because.isPresent()) {
                 throw BadRequest.notNow(because.get());
             }
-            boolean large = asked.json().length > LARGE_BYTES;
+            boolean large = asked.json().length > RpcPort.LARGE_BYTES;
             if (asked.type().equals("ServerCheckRequest")) {
                 return done(serverCheck(Replies.read(large ? new byte[0] : asked.json()), from));
             }
@@ -128,16 +125,11 @@ public final class ClientRequestHandler implements Desk {
             if (handler == null) {
                 return done(Replies.noHandler(asked.type()));
             }
-            if (!large) {
-                return handle(asked, handler, connection.get());
-            }
-            Optional<Payload> refusal = guard.loginRefusal(asked);
-            if (refusal.isPresent()) {
-                return done(refusal.get());
-            }
-            synchronized (largeRequests) {
-                return handle(asked, handler, connection.get());
-            }
+            // a large request is parsed only after its login is checked
+            Optional<Payload> refusal = large ? guard.loginRefusal(asked) : Optional.empty();
+            return refusal.isPresent()
+                    ? done(refusal.get())
+                    : handle(asked, handler, connection.get());
         } catch (ReadView.NotLoaded early) {
             return done(error(Replies.NOT_SERVING, "not now: " + early.getMessage()));
         } catch (BadRequest refusal) {

@@ -75,6 +75,16 @@ public final class CallerLimits {
         return heap / 4 / HTTP_CONNECTION_BYTES;
     }
 
+    /** The heap for the connections of gRPC clients. */
+    long grpcConnectionBytes() {
+        return heap / 3;
+    }
+
+    /** The heap for the calls at one port between servers. */
+    long peerBytes() {
+        return heap / 3;
+    }
+
     /** Counts sockets that were opened for callers, or closed if {@code change} is negative. */
     public void countSockets(int change) {
         sockets.addAndGet(change);

@@ -89,9 +89,22 @@ public final class RequestMemoryLimiter {
             bytes += more;
         }
 
+        /** Takes more, or returns false. */
+        public boolean tryTake(long more) {
+            try {
+                take(more);
+                return true;
+            } catch (Full full) {
+                return false;
+            }
+        }
+
+        /** Gives all back; the place may be used again. */
         @Override
         public synchronized void close() {
-            give(source, bytes);
+            if (bytes > 0) {
+                give(source, bytes);
+            }
             bytes = 0;
         }
     }

@@ -35,6 +35,9 @@ public record Payload(String type, Map<String, String> headers, byte[] json, Str
     /** Clients send about ten. */
     private static final int MAX_HEADERS = 1_000;
 
+    /** Types are repeated in answers and logs, and tokens are parsed. */
+    private static final int MAX_TEXT_BYTES = 64 << 10;
+
     /** How it travels. */
     public static final Marshaller<Payload> FORM = new Form();
 
@@ -76,7 +79,7 @@ public record Payload(String type, Map<String, String> headers, byte[] json, Str
         @Override
         public Payload parse(InputStream stream) {
             try {
-                return read(CodedInputStream.newInstance(stream.readAllBytes()));
+                return read(CodedInputStream.newInstance(stream));
             } catch (IOException e) {
                 throw Status.INVALID_ARGUMENT
                         .withDescription("no payload of 2.x: " + e.getMessage())
@@ -109,66 +112,82 @@ public record Payload(String type, Map<String, String> headers, byte[] json, Str
         return bytes.toByteArray();
     }
 
-    /** What is done with one field; anything else is passed over. */
+    /** Reads a length-delimited field from the stream, or returns false to have it skipped. */
     private interface Field {
-        void take(int number, byte[] value) throws IOException;
+        boolean take(int number) throws IOException;
     }
 
     private static void each(CodedInputStream in, Field field) throws IOException {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-                field.take(WireFormat.getTagFieldNumber(tag), in.readByteArray());
-            } else {
+            boolean delimited =
+                    WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+            if (!delimited || !field.take(WireFormat.getTagFieldNumber(tag))) {
                 in.skipField(tag);
             }
         }
     }
 
+    /** Reads a nested message in place: a copy at each level would multiply a large one. */
+    private static boolean nested(CodedInputStream in, Field field) throws IOException {
+        int outer = in.pushLimit(in.readRawVarint32());
+        each(in, field);
+        if (in.getBytesUntilLimit() != 0) {
+            throw new IOException("a field is cut off");
+        }
+        in.popLimit(outer);
+        return true;
+    }
+
     private static Payload read(CodedInputStream in) throws IOException {
         Map<Integer, String> texts = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
-        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        byte[][] json = {new byte[0]};
+        Field metadata = number -> metadata(in, number, texts, headers);
+        Field body =
+                number -> {
+                    if (number == VALUE) {
+                        json[0] = in.readByteArray();
+                    }
+                    return number == VALUE;
+                };
         each(
                 in,
-                (part, value) -> {
-                    CodedInputStream inner = CodedInputStream.newInstance(value);
-                    if (part == METADATA) {
-                        each(inner, (number, text) -> metadata(number, text, texts, headers));
-                    } else if (part == BODY) {
-                        each(inner, (number, text) -> body(number, text, json));
-                    }
-                });
+                part -> part == METADATA ? nested(in, metadata) : part == BODY && nested(in, body));
         return new Payload(
-                texts.getOrDefault(TYPE, ""),
-                headers,
-                json.toByteArray(),
-                texts.getOrDefault(CLIENT_IP, ""));
+                texts.getOrDefault(TYPE, ""), headers, json[0], texts.getOrDefault(CLIENT_IP, ""));
     }
 
-    private static void metadata(
-            int number, byte[] value, Map<Integer, String> texts, Map<String, String> headers)
+    private static boolean metadata(
+            CodedInputStream in,
+            int number,
+            Map<Integer, String> texts,
+            Map<String, String> headers)
             throws IOException {
         if (number == TYPE || number == CLIENT_IP) {
-            texts.put(number, new String(value, StandardCharsets.UTF_8));
+            texts.put(number, text(in));
         } else if (number == HEADERS) {
             String[] pair = {"", ""};
-            each(
-                    CodedInputStream.newInstance(value),
-                    (place, text) -> {
+            nested(
+                    in,
+                    place -> {
                         if (place == 1 || place == 2) {
-                            pair[place - 1] = new String(text, StandardCharsets.UTF_8);
+                            pair[place - 1] = text(in);
                         }
+                        return place == 1 || place == 2;
                     });
             headers.put(pair[0], pair[1]);
             if (headers.size() > MAX_HEADERS) {
                 throw new IOException("more than " + MAX_HEADERS + " headers");
             }
         }
+        return number == TYPE || number == CLIENT_IP || number == HEADERS;
     }
 
-    private static void body(int number, byte[] value, ByteArrayOutputStream json) {
-        if (number == VALUE) {
-            json.writeBytes(value);
+    private static String text(CodedInputStream in) throws IOException {
+        int length = in.readRawVarint32();
+        if (length > MAX_TEXT_BYTES) {
+            throw new IOException("a type or header is longer than " + MAX_TEXT_BYTES + " bytes");
         }
+        return new String(in.readRawBytes(length), StandardCharsets.UTF_8);
     }
 }

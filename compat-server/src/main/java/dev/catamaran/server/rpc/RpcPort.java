@@ -2,6 +2,9 @@ package dev.catamaran.server.rpc;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.server.limit.CallerLimits;
+import dev.catamaran.server.limit.GrpcCall;
+import dev.catamaran.server.limit.GrpcGuard;
 import dev.catamaran.server.rpc.Desk.Caller;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -17,7 +20,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
@@ -25,6 +28,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +70,18 @@ public final class RpcPort implements AutoCloseable {
     private static final Attributes.Key<Caller> CALLER = Attributes.Key.create("caller");
     private static final Context.Key<Caller> CALLING = Context.key("caller");
 
+    /** A longer request is handled in turn with other long ones, because its JSON tree is large. */
+    public static final int LARGE_BYTES = 64 << 10;
+
+    /** The answer to a write is shorter, and is sent in any case: the write has happened. */
+    private static final int SHORT_BYTES = 1_000;
+
+    /** How much of a call may arrive before it is read, and so counted. */
+    private static final int WINDOW_BYTES = 256 << 10;
+
+    /** Cancelled calls in ten seconds; more end the connection. */
+    private static final int MAX_RESETS = 5_000;
+
     /** Is told of each single call once its reply has been handed to the transport. */
     public interface CallListener {
         void answered(Payload request, Payload reply, long nanos);
@@ -71,6 +89,9 @@ public final class RpcPort implements AutoCloseable {
 
     private final Desk desk;
     private final CallListener listener;
+    private final CallerLimits limits;
+    private final ExecutorService workers = threads(64, "rpc");
+    private final ExecutorService largeRequests = threads(1, "rpc-large");
     private @Nullable Server server;
 
     /** A port; closed until {@link #open}. */
@@ -79,8 +100,27 @@ public final class RpcPort implements AutoCloseable {
     }
 
     public RpcPort(Desk desk, CallListener listener) {
+        this(desk, listener, CallerLimits.OF_THIS_PROCESS);
+    }
+
+    RpcPort(Desk desk, CallListener listener, CallerLimits limits) {
         this.listener = listener;
         this.desk = requireNonNull(desk, "desk is null");
+        this.limits = limits;
+    }
+
+    /** Its threads end when they are idle, so it needs no shutdown. */
+    private static ExecutorService threads(int count, String name) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(
+                        count,
+                        count,
+                        30,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        new DefaultThreadFactory(name, true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /**
@@ -92,10 +132,14 @@ public final class RpcPort implements AutoCloseable {
     public synchronized void open(String self, int distance) {
         int colon = self.lastIndexOf(':');
         int port = Integer.parseInt(self.substring(colon + 1)) + distance;
+        GrpcGuard guard =
+                distance == FOR_CLIENTS ? GrpcGuard.forClients(limits) : GrpcGuard.forPeers(limits);
         try {
             server =
-                    NettyServerBuilder.forAddress(
-                                    new InetSocketAddress(self.substring(0, colon), port))
+                    guard.server(new InetSocketAddress(self.substring(0, colon), port))
+                            .executor(workers)
+                            .flowControlWindow(WINDOW_BYTES)
+                            .maxRstFramesPerWindow(MAX_RESETS, 10)
                             .maxInboundMessageSize(MAX_INBOUND_BYTES)
                             .maxInboundMetadataSize(MAX_HEADER_BYTES)
                             .maxConcurrentCallsPerConnection(MAX_CALLS)
@@ -129,20 +173,38 @@ public final class RpcPort implements AutoCloseable {
         // without it, an answer to somebody who has stopped waiting is an error here
         ((ServerCallStreamObserver<Payload>) out).setOnCancelHandler(() -> {});
         long begun = System.nanoTime();
-        ask(asked, CALLING.get())
-                .whenComplete(
-                        (said, failure) -> {
-                            if (said == null) {
-                                LOG.error("rpc-failed type={}", asked.type(), failure);
-                            }
-                            Payload reply =
-                                    said == null
-                                            ? Replies.error(Replies.FAILED, "failed: " + failure)
-                                            : said;
-                            out.onNext(reply);
-                            out.onCompleted();
-                            listener.answered(asked, reply, System.nanoTime() - begun);
-                        });
+        GrpcCall call = GrpcCall.current();
+        Caller caller = CALLING.get();
+        call.hold();
+        CompletableFuture<Payload> answer =
+                asked.json().length <= LARGE_BYTES
+                        ? ask(asked, caller)
+                        : CompletableFuture.supplyAsync(() -> ask(asked, caller), largeRequests)
+                                .thenCompose(said -> said);
+        answer.whenComplete(
+                (said, failure) -> {
+                    call.release();
+                    if (said == null) {
+                        LOG.error("rpc-failed type={}", asked.type(), failure);
+                    }
+                    Payload reply =
+                            said == null
+                                    ? Replies.error(Replies.FAILED, "failed: " + failure)
+                                    : counted(said, call);
+                    out.onNext(reply);
+                    out.onCompleted();
+                    listener.answered(asked, reply, System.nanoTime() - begun);
+                });
+    }
+
+    /** A reply stays in memory until its caller reads it; without room, a refusal replaces it. */
+    private static Payload counted(Payload reply, GrpcCall call) {
+        return call.tryTake(reply.json().length) || reply.json().length < SHORT_BYTES
+                ? reply
+                : Replies.error(
+                        Replies.FAILED,
+                        "not now: unread answers fill their share of this member's heap; try"
+                                + " again");
     }
 
     /** What the desk throws is told the caller like a failure that it returns. */
@@ -177,6 +239,7 @@ public final class RpcPort implements AutoCloseable {
 
         private final StreamObserver<Payload> out;
         private final Caller caller;
+        private final GrpcCall call = GrpcCall.current();
 
         private Heard(StreamObserver<Payload> out, Caller caller) {
             this.out = out;
@@ -185,7 +248,15 @@ public final class RpcPort implements AutoCloseable {
 
         @Override
         public void onNext(Payload message) {
-            desk.heard(message, caller, out);
+            // Streams carry set-ups and short responses. A set-up is answered, so it needs a
+            // reader.
+            boolean unread =
+                    message.type().equals("ConnectionSetupRequest")
+                            && !((ServerCallStreamObserver<Payload>) out).isReady();
+            if (message.json().length <= LARGE_BYTES && !unread) {
+                desk.heard(message, caller, out);
+            }
+            call.messageHandled();
         }
 
         @Override

@@ -10,6 +10,8 @@ import com.alipay.sofa.jraft.rpc.impl.GrpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 import com.google.protobuf.Message;
+import dev.catamaran.server.limit.CallerLimits;
+import dev.catamaran.server.limit.GrpcGuard;
 import io.grpc.ManagedChannelRegistry;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.util.MutableHandlerRegistry;
@@ -88,8 +90,8 @@ public final class MemberRpcFactory extends GrpcRaftRpcFactory {
         requireNonNull(endpoint, "endpoint is null");
         MutableHandlerRegistry handlers = new MutableHandlerRegistry();
         NettyServerBuilder builder =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(endpoint.getIp(), endpoint.getPort()))
+                GrpcGuard.forPeers(CallerLimits.OF_THIS_PROCESS)
+                        .server(new InetSocketAddress(endpoint.getIp(), endpoint.getPort()))
                         .fallbackHandlerRegistry(handlers)
                         .directExecutor()
                         .maxInboundMessageSize(MAX_INBOUND_BYTES)
