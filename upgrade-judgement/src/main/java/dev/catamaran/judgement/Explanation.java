@@ -56,14 +56,14 @@ final class Explanation {
         return Reason.of(
                 Rule.FINALIZED_IS_FINAL,
                 "the cluster is finalized",
-                "nothing leads away from here; a backup of the 1.x data is in the archive",
+                "no further move is possible; the 1.x data is kept in data/catamaran/archive",
                 "");
     }
 
     static Reason neverDown() {
         return Reason.of(
                         Rule.DOWNGRADE_POLICY,
-                        "the policy for going down is never",
+                        "catamaran.downgrade.policy is never",
                         "set the policy to operator or auto and restart the members",
                         "")
                 .towards(Phase.MIRRORING);
@@ -73,7 +73,7 @@ final class Explanation {
         return Reason.of(
                         Rule.CONFIRM_NEEDED,
                         "after FINALIZED there is no way back",
-                        "say that you know, with confirm",
+                        "repeat the order with confirm",
                         Command.moveTo(situation.self(), Phase.FINALIZED))
                 .towards(Phase.FINALIZED);
     }
@@ -83,8 +83,12 @@ final class Explanation {
         Reason reason =
                 Reason.of(
                                 Rule.SWITCH_UNDER_WAY,
-                                "a switch from " + fence.from() + " to " + fence.to() + " runs",
-                                "wait; it ends by itself. To give it up, order " + fence.from(),
+                                "a switch from "
+                                        + fence.from()
+                                        + " to "
+                                        + fence.to()
+                                        + " is in progress",
+                                "wait; it ends by itself. To cancel it, order " + fence.from(),
                                 Command.moveTo(member, fence.from()))
                         .towards(fence.to());
         Optional<FenceSince> since =
@@ -150,8 +154,8 @@ final class Explanation {
         return Reason.of(
                         Rule.AUTOMATIC,
                         "nothing stands in the way of " + to,
-                        "wait: the next look takes the step, unless held or resting after a fence"
-                                + " that fell back",
+                        "wait: the policy takes this step, unless the cluster is held or a switch"
+                                + " has just fallen back",
                         Command.status(situation.self()))
                 .towards(to);
     }

@@ -138,11 +138,11 @@ final class FenceJudge {
                 Rule.STALE_EPOCH,
                 "a report on the fence of epoch "
                         + evidence.epoch()
-                        + " came in "
+                        + " arrived in "
                         + state.phase()
                         + " at epoch "
                         + state.epoch(),
-                "nothing to do: it is dropped",
+                "nothing to do: it is ignored",
                 "");
     }
 

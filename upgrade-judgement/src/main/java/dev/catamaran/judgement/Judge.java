@@ -113,7 +113,7 @@ public final class Judge {
         List<String> old =
                 new MemberGuards(situation)
                         .provedOld().stream().map(r -> r.member().orElse("?")).toList();
-        return ", and proved old: " + String.join(", ", old) + " (" + to + ")";
+        return ", and confirmed as Nacos 1.x: " + String.join(", ", old) + " (" + to + ")";
     }
 
     /** Whether automatic moves rest because a fence fell back not long ago. */

@@ -37,7 +37,7 @@ final class MemberGuards {
                                     + " planned members are ready, "
                                     + situation.cluster().majority()
                                     + " are needed",
-                            "bring more planned members up as Catamaran",
+                            "start Catamaran on more of the planned members",
                             Command.status(situation.self())));
             reasons.addAll(missing);
         }
@@ -144,13 +144,14 @@ final class MemberGuards {
     private Reason goesByAnotherList(String address, List<String> plan) {
         return Reason.of(
                         Rule.LISTS_DIFFER,
-                        "it goes by "
+                        "its member list is "
                                 + plan
                                 + ", "
                                 + situation.self()
-                                + " by "
+                                + " has "
                                 + situation.cluster().planned(),
-                        "make the member list the same on all members; they take it by themselves",
+                        "make the member list the same on all members; they reload it"
+                                + " automatically",
                         Command.status(address))
                 .about(address);
     }
@@ -169,10 +170,10 @@ final class MemberGuards {
                                 Rule.BELOW_TARGET,
                                 "it runs "
                                         + version.map(v -> "version " + v)
-                                                .orElse("no version it named")
+                                                .orElse("an unknown version")
                                         + ", the target is "
                                         + target.get(),
-                                "start it with a Catamaran of the target version or later",
+                                "start it with the target version of Catamaran, or a later one",
                                 Command.status(address))
                         .about(address));
     }
@@ -185,20 +186,20 @@ final class MemberGuards {
                         what ->
                                 Reason.of(
                                         Rule.MEMBER_BROKEN,
-                                        "of this member something has stopped: " + what,
-                                        "free some disk or repair it: the member goes on by itself"
-                                                + " once it can write; its log says more",
+                                        "a component of this member has stopped: " + what,
+                                        "free disk space or repair the disk; the member restarts"
+                                                + " the component once it can write. See its log",
                                         Command.status(member.address())));
     }
 
     private Reason stale(MemberEvidence member) {
         return Reason.of(
                 Rule.STALE_REPORT,
-                "its last word is "
+                "its last report is "
                         + member.word().orElseThrow().ageMs()
-                        + " ms old, older than "
+                        + " ms old; reports expire after "
                         + situation.settings().freshMs()
-                        + " ms it says nothing",
+                        + " ms",
                 "start it, or repair the network between it and " + situation.self(),
                 Command.status(situation.self()));
     }
@@ -222,7 +223,7 @@ final class MemberGuards {
                         .orElse("");
         return Reason.of(
                 Rule.UNKNOWN_VERSION,
-                "it has not said what it is; unknown is not old and not new" + hearsay,
+                "it has not reported its version, so it counts as neither 1.x nor 2.x" + hearsay,
                 "start it, and wait for its first report",
                 Command.status(situation.self()));
     }
@@ -230,16 +231,17 @@ final class MemberGuards {
     private Reason notCatamaran(MemberEvidence member) {
         return Reason.of(
                 Rule.NOT_CATAMARAN,
-                "a real server answers there, version " + versionOf(member),
-                "replace it by a Catamaran member at the same address and home",
+                "a Nacos server answers there, version " + versionOf(member),
+                "replace it with a Catamaran member at the same address and home",
                 Command.status(situation.self()));
     }
 
     private Reason notPlanned(MemberEvidence member) {
         return Reason.of(
                         Rule.NOT_PLANNED_PRESENT,
-                        "it is no planned member, and counts as " + standing(member),
-                        "stop it and take it out of the member list, or plan it",
+                        "it is not a planned member, and counts as " + standing(member),
+                        "stop it and remove it from the member list, or add it to"
+                                + " catamaran.planned",
                         Command.status(situation.self()))
                 .about(member.address());
     }
@@ -247,8 +249,8 @@ final class MemberGuards {
     private Reason tooNew(MemberEvidence member) {
         return Reason.of(
                         Rule.REAL_2X_TOO_EARLY,
-                        "a real server answers there, version " + versionOf(member),
-                        "stop it; real 2.x members join after FINALIZED",
+                        "a Nacos server answers there, version " + versionOf(member),
+                        "stop it; Nacos 2.x servers may join only after FINALIZED",
                         Command.status(situation.self()))
                 .about(member.address());
     }
@@ -259,22 +261,22 @@ final class MemberGuards {
         Optional<OldSince> since =
                 Optional.ofNullable(situation.memory().oldSince().get(member.address()));
         String evidence =
-                "a real server answers there, version "
+                "a Nacos server answers there, version "
                         + versionOf(member)
                         + ", seen for "
                         + since.map(s -> s.seenMs() - s.sinceMs()).orElse(0L)
-                        + " ms by "
+                        + " ms in "
                         + since.map(OldSince::words).orElse(0)
-                        + " words, by "
+                        + " reports, by "
                         + situation.cluster().seenOldBy(member)
-                        + " of our members";
+                        + " of the members";
         String needed =
                 settings.dwellMs()
                         + " ms, "
                         + settings.dwellReports()
-                        + " words and "
+                        + " reports and "
                         + situation.cluster().majority()
-                        + " of our members prove it";
+                        + " members are needed to confirm it";
         boolean wayBack =
                 situation.state().phase() != Phase.FINALIZED
                         && settings.downgradePolicy() != DowngradePolicy.NEVER;
@@ -283,8 +285,9 @@ final class MemberGuards {
                                 proved ? Rule.OLD_MEMBER_PRESENT : Rule.OLD_MEMBER_UNPROVED,
                                 evidence + (proved ? "" : "; " + needed),
                                 wayBack
-                                        ? "stop it, or move the cluster back for it"
-                                        : "stop it; it is held at the door, nothing moves for it",
+                                        ? "stop it, or move the cluster back to MIRRORING"
+                                        : "stop it; it cannot join, and the cluster will not move"
+                                                + " back",
                                 wayBack
                                         ? Command.moveTo(situation.self(), Phase.MIRRORING)
                                         : Command.status(situation.self()))
@@ -297,6 +300,6 @@ final class MemberGuards {
     }
 
     private static String versionOf(MemberEvidence member) {
-        return member.version().map(MemberVersion::text).orElse("not named (before 1.3)");
+        return member.version().map(MemberVersion::text).orElse("unknown (before 1.3)");
     }
 }

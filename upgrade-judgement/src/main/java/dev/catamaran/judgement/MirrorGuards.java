@@ -47,7 +47,7 @@ final class MirrorGuards {
             reasons.add(
                     reason(
                             Rule.STALE_EPOCH,
-                            "the mirror speaks of epoch "
+                            "the mirror reports epoch "
                                     + mirror.epoch().getAsLong()
                                     + ", the cluster is at epoch "
                                     + epoch,
@@ -63,19 +63,19 @@ final class MirrorGuards {
                     reason(
                             Rule.NO_FULL_PASS,
                             "no full pass of the mirror has ended under this epoch",
-                            "wait for it; its progress stands in the status"));
+                            "wait for it; the status shows its progress"));
         }
         if (!mirror.sourceComplete()) {
             reasons.add(
                     reason(
                             Rule.SOURCE_INCOMPLETE,
-                            "the primary is not known to hold everything it should",
+                            "the primary may be incomplete",
                             mirror.neverBalancing().stream()
                                             .anyMatch(
                                                     found ->
                                                             found.rule()
                                                                     .equals("record-unreadable"))
-                                    ? "mend the unreadable records that never-balancing names"
+                                    ? "repair the unreadable records that never-balancing names"
                                     : "wait until every group of the primary has a leader and has"
                                             + " loaded"));
         }
@@ -113,7 +113,7 @@ final class MirrorGuards {
         reasons.add(
                 Reason.of(
                         Rule.DIGESTS_DIFFER,
-                        evidence + ", with nothing left to carry over",
+                        evidence + ", with nothing left to copy",
                         "look at the records that differ; a full pass repairs them",
                         Command.diff(situation.self())));
     }
@@ -128,8 +128,7 @@ final class MirrorGuards {
                     Reason.of(
                             Rule.QUARANTINE,
                             mirror.quarantined()
-                                    + " deletions are too many to be carried over"
-                                    + " without an operator's word",
+                                    + " deletions are held back until an operator confirms them",
                             "look at the records that differ; if they were deleted on purpose,"
                                     + " confirm with POST /catamaran/v1/mirror/confirm-deletes",
                             Command.diff(situation.self())));
@@ -149,7 +148,7 @@ final class MirrorGuards {
                     Reason.of(
                             Rule.NEVER_BALANCING,
                             more + " further records can never be equal",
-                            "resolve the ones named, the others are named then",
+                            "repair the listed records; the rest are listed next",
                             Command.diff(situation.self())));
         }
     }
@@ -159,8 +158,8 @@ final class MirrorGuards {
         return first(
                 Rule.MEMBERS_DIFFER,
                 mirror.doubts().copies(),
-                "its copy is not that of other members: ",
-                "repair it as copy-differs says; the next comparison shows that");
+                "its copy differs from the other members': ",
+                "repair it as copy-differs says, then wait for the next comparison");
     }
 
     /** What a way down would rest on; an operator may accept it, for the stacks are equal. */
@@ -168,7 +167,7 @@ final class MirrorGuards {
         return first(
                 Rule.WAY_BACK_BROKEN,
                 mirror.doubts().homes(),
-                "a start on its home would not find what the cluster holds: ",
+                "Nacos 1.x would not find all records in its home: ",
                 "repair it as way-back-differs says, which is possible in JRAFT only; or accept it"
                         + " with confirm");
     }
@@ -193,8 +192,8 @@ final class MirrorGuards {
         return List.of(
                 Reason.of(
                         Rule.LOSSY_RECORDS,
-                        "of " + mirror.lossyRecords() + " records a part cannot be carried over",
-                        "read which parts; confirming accepts it",
+                        "2.x has no place for some fields of " + mirror.lossyRecords() + " records",
+                        "review those fields; confirming accepts their loss",
                         Command.diff(situation.self())));
     }
 

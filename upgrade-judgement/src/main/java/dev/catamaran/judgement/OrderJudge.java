@@ -10,7 +10,8 @@ import java.util.Optional;
 final class OrderJudge {
 
     /** The hold that keeps the policy AUTO from undoing a way down. */
-    static final String BOUNCE = "went down; release it to let it go up by itself again";
+    static final String BOUNCE =
+            "the cluster was downgraded; release the hold to allow automatic upgrades again";
 
     private OrderJudge() {}
 
@@ -137,7 +138,7 @@ final class OrderJudge {
     }
 
     private static String name(String by) {
-        return by.isBlank() ? "somebody who gave no name" : by;
+        return by.isBlank() ? "an unnamed operator" : by;
     }
 
     private static Decision refuse(Situation situation, Reason reason) {
@@ -170,7 +171,7 @@ final class OrderJudge {
             return Reason.of(
                             Rule.NO_SUCH_STEP,
                             "nobody can order " + to + ": a switch passes through it",
-                            "order the phase the switch shall lead to",
+                            "order the target phase instead",
                             Command.explain(situation.self()))
                     .towards(to);
         }

@@ -21,7 +21,7 @@ class EdgesTest {
 
         assertThat(decision.verdict()).isEqualTo(Verdict.MOVED);
         assertThat(decision.because().get(0).evidence())
-                .isEqualTo("JRAFT was ordered by somebody who gave no name");
+                .isEqualTo("JRAFT was ordered by an unnamed operator");
     }
 
     @Test

@@ -88,7 +88,7 @@ class EvidenceTest {
         for (int i = 0; i < 50; i++) {
             assertThat(scene.pass(2_000).observe().verdict()).isEqualTo(Verdict.STAYED);
         }
-        assertThat(about(Scene.D, scene.explain()).evidence()).contains("by 1 of our members");
+        assertThat(about(Scene.D, scene.explain()).evidence()).contains("by 1 of the members");
     }
 
     @Test
@@ -196,7 +196,7 @@ class EvidenceTest {
 
         assertThat(rules(scene.explain()))
                 .containsExactly(Rule.FINALIZED_IS_FINAL, Rule.OLD_MEMBER_UNPROVED);
-        assertThat(about(Scene.D, scene.explain()).change()).contains("held at the door");
+        assertThat(about(Scene.D, scene.explain()).change()).contains("it cannot join");
     }
 
     @Test

@@ -94,7 +94,9 @@ class PolicyTest {
         assertThat(scene.state)
                 .isEqualTo(
                         Scene.state(Phase.MIRRORING, 9)
-                                .held("went down; release it to let it go up by itself again"));
+                                .held(
+                                        "the cluster was downgraded; release the hold to allow"
+                                                + " automatic upgrades again"));
         assertThat(scene.allFine().pass(600_000).observe().verdict()).isEqualTo(Verdict.STAYED);
 
         Scene stopped = Scene.in(Phase.MIRRORING).with(AUTO);

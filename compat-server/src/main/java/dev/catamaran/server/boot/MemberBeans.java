@@ -131,7 +131,7 @@ class MemberBeans {
                 ? Optional.of(
                         comer
                                 + " does not answer as a member, and without it nothing could be"
-                                + " written; start it by the same list, and this one is taken by"
+                                + " written; start it with the same list, and this one is taken by"
                                 + " itself")
                 : strangers.toldOf(said);
     }

@@ -55,20 +55,20 @@ public sealed interface ListChange {
             return new Same();
         }
         if (listed.isEmpty()) {
-            return new Refused("it names nobody; write all members into it");
+            return new Refused("it names nobody; list all members in it");
         }
         if (!listed.contains(now.self())) {
             return new Refused(
                     "it lacks this member "
                             + now.self()
-                            + "; add it, letter by letter, or stop this member if it has left");
+                            + "; add this exact address, or stop this member if it has left");
         }
         List<String> came = without(listed, now.listed());
         List<String> left = without(now.listed(), listed);
         if (now.listed().size() == 1 && came.size() > 1) {
             return new Refused(
-                    "it names others, and this member was started alone; start it anew, and it"
-                            + " goes by this list (docs/runbooks/scale-out-in.md)");
+                    "it names others, and this member was started alone; restart it to use this"
+                            + " list (docs/runbooks/scale-out-in.md)");
         }
         if (came.size() + left.size() > 1) {
             return new Refused(
@@ -78,8 +78,8 @@ public sealed interface ListChange {
                             + came
                             + ", gone "
                             + left
-                            + "; change it by one member at a time, the next when all members show"
-                            + " the last");
+                            + "; change one member at a time, and wait until all members show each"
+                            + " change");
         }
         List<String> problems = plan.problems(listed);
         if (!problems.isEmpty()) {
@@ -106,10 +106,9 @@ public sealed interface ListChange {
                 .map(
                         other ->
                                 other.getKey()
-                                        + " goes by neither this list nor the one in force here,"
-                                        + " but by "
+                                        + " uses neither this list nor the current one, but "
                                         + other.getValue()
-                                        + "; this one is taken by itself once it does");
+                                        + "; this list takes effect once that member uses it");
     }
 
     private static List<String> without(List<String> some, List<String> others) {

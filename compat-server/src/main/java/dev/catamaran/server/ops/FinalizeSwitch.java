@@ -102,7 +102,7 @@ public final class FinalizeSwitch {
                     OpsAnswer.REFUSED,
                     "finalized-is-final",
                     "the cluster is finalized, nothing is written twice any more",
-                    "nothing leads away from here; a backup of the 1.x data is in the archive");
+                    "no further move is possible; the 1.x data is kept in data/catamaran/archive");
         }
         return CompletableFuture.completedFuture(new OpsAnswer(OpsAnswer.OK, "ok"));
     }

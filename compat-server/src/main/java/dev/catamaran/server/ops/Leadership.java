@@ -135,7 +135,7 @@ public final class Leadership {
 
     /** What every order gets that could not be put on record. */
     static OpsAnswer notOnRecord() {
-        return noLeader("no majority has taken the order on record; it was not followed");
+        return noLeader("no majority recorded the order, so it was not followed");
     }
 
     private CompletableFuture<OpsAnswer> judged(Order order) {
@@ -190,7 +190,7 @@ public final class Leadership {
                 OpsAnswer.UNKNOWN,
                 Reasons.one(
                                 "outcome-unknown",
-                                "the order was proposed, its end is not known: " + cause,
+                                "the order was proposed, but its outcome is unknown: " + cause,
                                 "look at /catamaran/v1/status before you repeat it")
                         .toString());
     }

@@ -243,12 +243,12 @@ public final class Preflight {
                 "policies-differ",
                 member,
                 policies.isEmpty()
-                        ? "it has not said its policies since this member started"
+                        ? "it has not reported its policies since this member started"
                         : "its policies (upgrade/downgrade) are '"
                                 + policies
                                 + "', this member has others",
                 "none now: as long as they differ no member moves the cluster without an order,"
-                        + " whatever it was told",
+                        + " whatever its policy",
                 "set catamaran.upgrade.policy and catamaran.downgrade.policy alike on all members");
     }
 
@@ -264,7 +264,7 @@ public final class Preflight {
                 "none now: as long as they differ voters stay as they are, and no member moves the"
                         + " cluster without an order",
                 "write the same list into conf/cluster.conf on all members; listNotTaken in the"
-                        + " status of each says what keeps it from going by that");
+                        + " status of each says why it does not use that list");
     }
 
     private static Finding refused(PeerRefusals.Refusal refusal) {

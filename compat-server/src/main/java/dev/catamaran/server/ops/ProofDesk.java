@@ -135,13 +135,13 @@ public final class ProofDesk {
     private static String advice(WayBack.Word word) {
         return word.ageMs().isPresent()
                 ? "nothing to do"
-                : "wait until it is, before a 1.x server is started on this member's home";
+                : "wait until it is verified before a 1.x server is started on this member's home";
     }
 
     private ObjectNode differs(Copies.Place place, long sinceMs, CopiesCheck.Report report) {
         String record = report.records().getOrDefault(place, "a record");
         String what =
-                "its copy of %s of %s in the %s stack is another one than "
+                "its copy of %s of %s in the %s stack differs from what "
                         .formatted(record, place.service(), StatusReport.name(place.stack()));
         ObjectNode reason =
                 report.outvoted().contains(place)

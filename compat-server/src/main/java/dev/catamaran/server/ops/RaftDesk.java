@@ -81,7 +81,7 @@ public final class RaftDesk {
     private static String words(List<Part> parts) {
         List<RaftPicture> groups = parts.stream().flatMap(part -> part.groups().stream()).toList();
         if (groups.isEmpty()) {
-            return "No member tells of a raft group yet.";
+            return "No member reports a raft group yet.";
         }
         SortedMap<String, List<String>> whats = new TreeMap<>();
         for (RaftPicture group : groups) {

@@ -100,7 +100,7 @@ public final class ResyncDesk {
                 Reasons.one(
                                 "resync-under-way",
                                 scope.text() + " is being copied",
-                                "its end will be in GET /catamaran/v1/audit")
+                                "its result will be in GET /catamaran/v1/audit")
                         .toString());
     }
 

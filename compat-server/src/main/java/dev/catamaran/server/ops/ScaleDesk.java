@@ -113,8 +113,7 @@ public final class ScaleDesk {
                             OpsAnswer.NOT_NOW,
                             Reasons.one(
                                             "switch-under-way",
-                                            "a switch between the stacks runs, and counts on its"
-                                                    + " members",
+                                            "a switch between the stacks is in progress",
                                             "it ends within seconds; order this again then")
                                     .toString()));
         }
@@ -130,7 +129,7 @@ public final class ScaleDesk {
                         OpsAnswer.REFUSED,
                         Reasons.one(
                                         "lists-not-settled",
-                                        "another order about members is followed at this moment",
+                                        "another change of members is in progress",
                                         "end the last change first: GET /catamaran/v1/members says"
                                                 + " what it waits for")
                                 .toString()));

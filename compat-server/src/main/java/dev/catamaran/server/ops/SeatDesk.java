@@ -81,7 +81,7 @@ public final class SeatDesk {
     /** Writes a member into this one's list, or takes it out; empty if that is done. */
     public Optional<String> edit(String member, boolean comes) {
         if (source.isEmpty()) {
-            return Optional.of("its list stands in " + TOLD);
+            return Optional.of("its list comes from " + TOLD);
         }
         try {
             source.get().edit(member, comes);

@@ -76,8 +76,8 @@ public sealed interface ScalePlan {
                     "list-first-on-the-new-one",
                     seat == null
                             ? member + " does not answer as a member"
-                            : member + " goes by the list " + seat.listed(),
-                    "start it by the list "
+                            : member + " uses the list " + seat.listed(),
+                    "start it with the list "
                             + String.join(",", next)
                             + " on an empty home, then order this again");
         }
@@ -85,8 +85,8 @@ public sealed interface ScalePlan {
             return refuse(
                     "home-not-empty",
                     member + " holds records of its own, or traces of some",
-                    "stop it, empty its home but for conf, start it again, then order this again:"
-                            + " what it did elsewhere may count as newer than what is here");
+                    "stop it, empty its home except for conf, start it again, then order this"
+                            + " again: its records could overwrite the cluster's");
         }
         List<String> writers = writers(old, scene, member, true);
         Optional<ScalePlan> elsewhere = elsewhere(member, writers, scene);
@@ -94,7 +94,7 @@ public sealed interface ScalePlan {
             return elsewhere.get();
         }
         List<String> told = new ArrayList<>();
-        told.add(member + " runs and goes by the new list already");
+        told.add(member + " runs and already uses the new list");
         tellWriters(told, writers, scene, "write it into their lists");
         told.add(
                 "the leader of each raft group lets it vote once it has copied what it lacks; it"
@@ -155,9 +155,9 @@ public sealed interface ScalePlan {
                             + " do not answer: change their lists before you start them"
                             + (unlisted
                                     ? ""
-                                    : "; order this once more when the lists are settled, as voters"
-                                            + " change by themselves only while everybody is"
-                                            + " there"));
+                                    : "; order this once more when the lists are settled, because"
+                                            + " voters change automatically only while all members"
+                                            + " answer"));
         }
     }
 
@@ -214,7 +214,8 @@ public sealed interface ScalePlan {
             return Optional.of(
                     refuse(
                             "real-servers-listed",
-                            "the list names Nacos servers, whose lists nobody else writes: "
+                            "the list names Nacos servers, whose cluster.conf a member cannot"
+                                    + " write: "
                                     + scene.real().stream().sorted().toList(),
                             "change the lists by hand in the order of"
                                     + " docs/runbooks/scale-out-in.md"));
@@ -232,7 +233,7 @@ public sealed interface ScalePlan {
                         refuse(
                                 "lists-not-settled",
                                 other
-                                        + " goes by "
+                                        + " uses "
                                         + seat.listed()
                                         + seat.notTaken().map(why -> "; " + why).orElse(""),
                                 "end the last change first: GET /catamaran/v1/members says what it"
@@ -258,7 +259,7 @@ public sealed interface ScalePlan {
                                                 + " has its list from "
                                                 + seat.source()
                                                 + ", which it cannot write",
-                                        "nothing else speaks against it: change "
+                                        "all other checks passed: change "
                                                 + member
                                                 + " there yourself"));
     }
@@ -310,7 +311,7 @@ public sealed interface ScalePlan {
                                     .map(one -> scene.seats().get(one).source())
                                     .distinct()
                                     .collect(Collectors.joining(", "))
-                            + ", and go by them within some seconds");
+                            + ", and use them within some seconds");
         }
     }
 }

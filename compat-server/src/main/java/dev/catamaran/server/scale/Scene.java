@@ -86,7 +86,7 @@ public record Scene(
             } else if (!seat.listed().equals(listed) || seat.notTaken().isPresent()) {
                 waits.add(
                         member
-                                + " goes by "
+                                + " uses "
                                 + seat.listed()
                                 + seat.notTaken().map(why -> ": " + why).orElse(""));
             } else if (!seat.ready()) {

@@ -111,7 +111,7 @@ final class HomeAdoption {
         } catch (IOException e) {
             return Optional.of(
                     new StartRefusal(
-                            "the raft groups of this real 2.x home cannot be read: "
+                            "the raft groups of this Nacos 2.x home cannot be read: "
                                     + e.getMessage(),
                             raft.toString(),
                             "check the home with: catamaran rebuild fingerprint "
@@ -230,7 +230,7 @@ final class HomeAdoption {
                     new StartRefusal(
                             look.unreadable() + " entries of this home cannot be read",
                             raft.toString(),
-                            "keep the real server running on it, and report the lines above"));
+                            "keep the Nacos server running on it, and report the lines above"));
         }
         return Optional.empty();
     }

@@ -114,8 +114,8 @@ final class StandaloneHome {
                                         + " to clusters of their own: "
                                         + Strangers.told(settings.self(), own, strangers),
                                 data.toString(),
-                                "start it by its old list again until it is decided which records"
-                                        + " to carry over"));
+                                "start it with its old list again until it is decided which records"
+                                    + " to carry over"));
     }
 
     /**

@@ -177,11 +177,11 @@ public final class StartChecks {
             if (kind instanceof HomeKind.Real1x || kind instanceof HomeKind.Catamaran) {
                 return Optional.of(
                         new StartRefusal(
-                                "the home holds records of its own, which nobody would read beside"
-                                        + " real 2.x servers",
+                                "the home holds records of its own, which the Nacos 2.x cluster"
+                                        + " would ignore",
                                 home.resolve("data").toString(),
                                 "name an empty --home, and carry the records over: catamaran"
-                                        + " migrate --from HOME --to URL of a real server"));
+                                        + " migrate --from HOME --to URL of a Nacos server"));
             }
             JoinWait.untilJoinable(settings);
             // once more: before, they may have been too slow to tell

@@ -55,7 +55,7 @@ class ListChangeTest {
 
     @Test
     void aMemberThatWasStartedAloneIsToldToStartAnewByAListOfMany() {
-        assertThat(refusal(ALL, lines(A, B, C), A)).contains("started alone; start it anew");
+        assertThat(refusal(ALL, lines(A, B, C), A)).contains("started alone; restart it");
         assertThat(taken(ALL, lines(A, B), A).listed()).containsExactly(A, B);
     }
 
@@ -94,7 +94,7 @@ class ListChangeTest {
         assertThat(change(ALL, lines(A, B, C, D), behind, A, B, C))
                 .isInstanceOfSatisfying(
                         ListChange.Refused.class,
-                        refused -> assertThat(refused.because()).contains(B + " goes by neither"));
+                        refused -> assertThat(refused.because()).contains(B + " uses neither"));
         assertThat(change(ALL, lines(A, B, C, D), ahead, A, B, C))
                 .isInstanceOf(ListChange.Taken.class);
     }

@@ -79,7 +79,7 @@ class MemberListWatchTest {
         write(A + "\n" + B + "\n" + C + "\n");
         look(2);
         assertThat(list.get().listed()).containsExactly(A, B);
-        assertThat(list.refused().orElseThrow()).contains(B + " goes by neither");
+        assertThat(list.refused().orElseThrow()).contains(B + " uses neither");
 
         othersGoBy.clear();
         look(1);
@@ -187,7 +187,7 @@ class MemberListWatchTest {
 
         assertThat(mine.get().listed()).containsExactly(byAddress);
         assertThat(mine.refused().orElseThrow())
-                .contains(byName, byAddress, "are one member", "name it once");
+                .contains(byName, byAddress, "are one member", "list it once");
     }
 
     @Test

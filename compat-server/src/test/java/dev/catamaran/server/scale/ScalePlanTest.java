@@ -149,7 +149,7 @@ class ScalePlanTest {
         Scene scene = scene(THREE, seats);
 
         assertThat(rule(ScalePlan.leave(A, scene))).isEqualTo("lists-not-settled");
-        assertThat(scene.waitsFor()).containsExactly(C + " goes by " + List.of(A, C));
+        assertThat(scene.waitsFor()).containsExactly(C + " uses " + List.of(A, C));
         assertThat(scene(THREE, seats(THREE, A, B, C)).waitsFor()).isEmpty();
     }
 

@@ -84,7 +84,7 @@ public final class BackupStore {
             return Optional.empty();
         }
         if (Files.size(file) > LARGEST) {
-            throw new IOException(file + " is larger than any manifest of ours");
+            throw new IOException(file + " is too large to be a backup's manifest");
         }
         try {
             Backup backup =

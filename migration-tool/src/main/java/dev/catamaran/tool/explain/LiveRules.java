@@ -333,7 +333,7 @@ final class LiveRules {
                                 + " every other member up, stop this node, back its home up, set"
                                 + " upgraded=true in its data/upgrade.state, start it",
                         "services that never balance have persistent and ephemeral instances, or"
-                                + " one ip:port in two clusters, or are empty: mend those first"));
+                            + " one ip:port in two clusters, or are empty: repair those first"));
     }
 
     private static void raft(LiveNode node, List<Finding> found) {

@@ -170,8 +170,7 @@ final class ModeRules {
                         + " says upgraded=true, so a restart brings it up in 2.X among 1.x members",
                 "a 1.4 member reported: "
                         + told(old)
-                        + ". That sets the node back without a word"
-                        + " (defect D7)",
+                        + ". That downgrades the node without a log line (defect D7)",
                 List.of(entry.place() + ": " + told(old)),
                 NEVER_AGAIN);
     }

@@ -84,7 +84,7 @@ final class NameRules {
                         one + " stands in the list of " + String.join(", ", listedBy.get(one)),
                         other + " stands in the list of " + String.join(", ", listedBy.get(other))),
                 List.of(
-                        "write it the same way, letter by letter, into cluster.conf on every node,"
-                                + " as the member itself does"));
+                        "write it exactly the same way into cluster.conf on every node, as the"
+                                + " member itself does"));
     }
 }

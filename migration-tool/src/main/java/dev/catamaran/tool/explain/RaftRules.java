@@ -296,7 +296,7 @@ final class RaftRules {
                 8,
                 story.node(),
                 Times.of(entry),
-                "the last word on group " + group + " is that it has no leader",
+                "the last log entry about group " + group + " says that it has no leader",
                 "fewer than half of its configured members can be reached",
                 List.of(entry.place()),
                 List.of(

@@ -89,7 +89,7 @@ record RecordProblems(long count, List<Problem> records) {
                 all.stream().mapToLong(one -> one.count() - one.records().size()).max().orElse(0);
         if (unnamed > 0) {
             evidence.add(
-                    unnamed + " more records have problems, and are named once these are mended");
+                    unnamed + " more records have problems, and are named once these are repaired");
         }
         return Optional.of(
                 new Finding(

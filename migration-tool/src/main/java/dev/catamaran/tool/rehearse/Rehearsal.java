@@ -102,7 +102,7 @@ public final class Rehearsal {
                     clock,
                     address -> fleet.member(address).starts());
         } catch (NacosException e) {
-            throw new IllegalStateException("the real client cannot be set up", e);
+            throw new IllegalStateException("the Nacos client cannot be set up", e);
         }
     }
 

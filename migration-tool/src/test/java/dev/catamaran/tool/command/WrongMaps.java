@@ -212,7 +212,7 @@ final class WrongMaps {
                                                 "y:8848=" + world.folder()))),
                 usage(
                         "a wrong phrase where writes may be lost",
-                        "word by word",
+                        "exactly as written",
                         world -> {
                             Path target = Files.createDirectory(world.folder().resolve("new"));
                             return world.planOf(

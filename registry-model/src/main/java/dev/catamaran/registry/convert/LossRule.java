@@ -55,15 +55,15 @@ public enum LossRule {
             Effect.WARNS,
             false,
             "it is carried with its metadata and clusters",
-            "register an instance, or expect real 2.x servers to remove it a few minutes after they"
-                    + " take over"),
+            "register an instance, or expect Nacos 2.x servers to remove it a few minutes after"
+                    + " they take over"),
 
     BARE_SERVICE(
             "empty-service-with-settings",
             Effect.WARNS,
             false,
             "it is carried as a service of persistent instances",
-            "register an instance before a real 2.0 server copies it: that notes it as ephemeral"
+            "register an instance before a Nacos 2.0 server copies it: that notes it as ephemeral"
                     + " and then refuses persistent instances"),
 
     ILLEGAL_NAME(
@@ -92,7 +92,7 @@ public enum LossRule {
             Effect.WARNS,
             false,
             "it is carried as it is",
-            "register its instances in a cluster named with letters, digits and '-' before real"
+            "register its instances in a cluster named with letters, digits and '-' before Nacos"
                     + " servers are to take new ones there"),
 
     ODD_WEIGHT(

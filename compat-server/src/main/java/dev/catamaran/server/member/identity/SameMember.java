@@ -50,7 +50,7 @@ public final class SameMember {
                                     + member
                                     + " are one member, both are at "
                                     + ip
-                                    + "; name it once, letter by letter the same on all members");
+                                    + "; list it once, spelt the same on all members");
                 }
             }
         }

@@ -60,8 +60,8 @@ public final class HomeRun {
                                     "no-journal",
                                     e.getMessage(),
                                     "the journal of jobs",
-                                    "What changes homes is written there first. Mend it, or keep"
-                                            + " this job elsewhere: --journal FILE")));
+                                    "A job is recorded there before it changes a home. Repair the"
+                                        + " journal, or keep this job elsewhere: --journal FILE")));
         } catch (IOException e) {
             return replies.failed(Failures.text(e), told.afterFailure().get());
         } finally {

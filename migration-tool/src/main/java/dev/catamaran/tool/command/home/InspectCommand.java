@@ -101,7 +101,8 @@ public final class InspectCommand implements Callable<Integer> {
     @Option(
             names = "--server-jar",
             paramLabel = "JAR",
-            description = "nacos-server.jar of the homes, if their RocksDB is newer than ours.")
+            description =
+                    "nacos-server.jar of the homes, if their RocksDB is newer than this tool's.")
     private @Nullable Path serverJar;
 
     @Override

@@ -151,7 +151,9 @@ final class RebuildPlanCommand implements Callable<Integer> {
     public Integer call() {
         if (!acceptLoss.isEmpty() && !acceptLoss.strip().equalsIgnoreCase(Planner.LOSS_PHRASE)) {
             throw wrong(
-                    "--accept-loss takes the phrase \"" + Planner.LOSS_PHRASE + "\", word by word");
+                    "--accept-loss takes the phrase \""
+                            + Planner.LOSS_PHRASE
+                            + "\", exactly as written");
         }
         Wish wish = new Wish(chosen(), targetHomes());
         return stores.run(spec, (work, replies) -> check(work, replies, wish));

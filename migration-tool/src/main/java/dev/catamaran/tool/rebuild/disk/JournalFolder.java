@@ -125,7 +125,7 @@ final class JournalFolder {
 
     private static <T> T parse(Path file, Class<T> type) throws IOException {
         if (Files.size(file) > LARGEST) {
-            throw new IOException(file + " is larger than any file of ours");
+            throw new IOException(file + " is too large to be a file of a rebuild");
         }
         try {
             T value = JSON.readValue(Files.readString(file, StandardCharsets.UTF_8), type);

@@ -154,7 +154,7 @@ public final class PlanFile {
 
     private static <T> Reading<T> parse(Path file, Class<T> type) throws IOException {
         if (Files.size(file) > LARGEST) {
-            return new Reading.Broken<>("it is larger than any of ours");
+            return new Reading.Broken<>("it is too large");
         }
         // JSON has no line break inside a value, so only indentation is lost
         return parse(String.join("\n", SavedText.lines(Files.readAllBytes(file))), type);
