@@ -117,7 +117,6 @@ class SharedJournalFileTest {
             System.out.println("open");
             System.in.readAllBytes();
             journal.close();
-            System.exit(0);
         }
     }
 }
