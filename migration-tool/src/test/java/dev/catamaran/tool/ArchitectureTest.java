@@ -2,6 +2,7 @@ package dev.catamaran.tool;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +14,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.catamaran.tool.live.HttpClientFactory;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The allowed dependencies between the tool's packages. */
 @AnalyzeClasses(
@@ -48,4 +56,38 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .haveNameMatching(".*\\.(HttpClients|HttpAsyncClients)|java\\.net\\.http\\..*");
+
+    @ArchTest
+    static final ArchRule ONLY_THE_NACOS_CLIENT_BUILDS_REQUESTS_FOR_NACOS =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("..live.nacos")
+                    .should()
+                    .callMethod(ServerCall.class, "of", String.class, String.class);
+
+    /** Advice that quotes a route to the operator, and the rehearsal's independent test clients. */
+    private static final Pattern MAY_SPELL_ROUTES =
+            Pattern.compile(
+                    ".*\\.tool\\.(live\\.nacos\\..*|explain\\.\\w+Rules|plan\\.(Hops|Stops)"
+                            + "|rehearse\\.writers\\.HttpRegistryClient|live\\.admin\\.MemberApi)");
+
+    private static final Pattern NACOS_ROUTE =
+            Pattern.compile("/v[123]/(ns|cs|core|console|auth|admin|client)\\b");
+
+    /** ArchUnit does not see string constants, but a class file holds them as plain text. */
+    @ArchTest
+    static void onlyTheNacosClientSpellsRoutes(JavaClasses classes) throws IOException {
+        List<String> spelling = new ArrayList<>();
+        for (JavaClass type : classes) {
+            try (InputStream file = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+                if (NACOS_ROUTE.matcher(new String(file.readAllBytes(), ISO_8859_1)).find()) {
+                    spelling.add(type.getName());
+                }
+            }
+        }
+
+        assertThat(spelling)
+                .contains(ServerApi.class.getName())
+                .allMatch(MAY_SPELL_ROUTES.asMatchPredicate());
+    }
 }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.config;
 
+import dev.catamaran.tool.model.config.Item;
+
 /**
  * An item that is to be written to a target.
  *

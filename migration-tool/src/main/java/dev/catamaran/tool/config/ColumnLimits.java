@@ -2,6 +2,11 @@ package dev.catamaran.tool.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.sql.ResultSet;

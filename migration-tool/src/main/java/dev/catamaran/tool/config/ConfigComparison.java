@@ -1,7 +1,10 @@
 package dev.catamaran.tool.config;
 
-import dev.catamaran.tool.config.Item.Kind;
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Item.Kind;
+import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Part;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,14 @@
 package dev.catamaran.tool.config;
 
-import dev.catamaran.tool.config.Item.Kind;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Item.Kind;
+import dev.catamaran.tool.model.config.Part;
+import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;

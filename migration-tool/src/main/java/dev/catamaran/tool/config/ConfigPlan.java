@@ -3,7 +3,14 @@ package dev.catamaran.tool.config;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import dev.catamaran.tool.config.Item.Kind;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Item.Kind;
+import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Part;
+import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashSet;

@@ -1,10 +1,15 @@
 package dev.catamaran.tool.config;
 
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.Detection;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigProbes;
+import dev.catamaran.tool.live.nacos.Detection;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Part;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +70,8 @@ public final class ConfigServer implements ConfigSource {
         if (part != Part.USERS || database.isPresent()) {
             return Optional.empty();
         }
-        return UserTables.whyNotEmbedded(client)
+        return new ConfigProbes(client)
+                .whyNoDerby()
                 .map(
                         answer ->
                                 ("the users of %s can be read only by SQL, and it answers no query"
@@ -94,8 +100,15 @@ public final class ConfigServer implements ConfigSource {
     @Override
     public void read(Set<Part> parts, Snapshot into, Progress progress) throws IOException {
         if (parts.contains(Part.NAMESPACES)) {
-            for (Namespace namespace : client.namespaces().list()) {
-                into.add(namespace);
+            Optional<List<Namespace>> listed = client.namespaces().list();
+            if (listed.isEmpty()) {
+                throw new RefusedException(
+                        client.server().address()
+                                + " has no list of namespaces. Name a server that runs with its"
+                                + " console, or leave namespaces out");
+            }
+            for (Namespace namespace : listed.get()) {
+                into.add(client.namespaces().described(namespace));
             }
         }
         if (parts.contains(Part.CONFIGS)) {

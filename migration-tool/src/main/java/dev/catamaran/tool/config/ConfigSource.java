@@ -1,6 +1,7 @@
 package dev.catamaran.tool.config;
 
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.model.config.Part;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

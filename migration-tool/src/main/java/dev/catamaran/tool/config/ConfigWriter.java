@@ -1,9 +1,13 @@
 package dev.catamaran.tool.config;
 
-import dev.catamaran.tool.config.Item.Kind;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.UnreachableException;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.Item.Kind;
+import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Release;
 import dev.failsafe.RateLimiter;
 import java.io.IOException;
 import java.io.InterruptedIOException;

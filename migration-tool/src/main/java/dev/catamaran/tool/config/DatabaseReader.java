@@ -4,6 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

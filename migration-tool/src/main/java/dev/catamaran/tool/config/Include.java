@@ -3,6 +3,7 @@ package dev.catamaran.tool.config;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.model.config.Part;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.config;
 
 import dev.catamaran.registry.reconcile.Difference.Kind;
+import dev.catamaran.tool.model.config.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

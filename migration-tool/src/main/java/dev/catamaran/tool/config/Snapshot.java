@@ -6,7 +6,10 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.tool.config.Item.Kind;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Item.Kind;
+import dev.catamaran.tool.model.config.Part;
+import dev.catamaran.tool.model.config.Release;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

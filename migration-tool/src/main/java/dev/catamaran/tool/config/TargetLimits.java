@@ -1,10 +1,15 @@
 package dev.catamaran.tool.config;
 
-import dev.catamaran.tool.live.Generation;
-import dev.catamaran.tool.live.RefusedException;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerKind;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigProbes;
+import dev.catamaran.tool.live.nacos.Generation;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Item;
+import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +34,6 @@ final class TargetLimits implements ConfigPlan.Target {
     private static final Pattern NAMESPACE_ID = Pattern.compile("[\\w-]{1,128}");
     private static final Pattern NAMESPACE_NAME_SINCE_2_3 = Pattern.compile("[^@#$%^&*]+");
 
-    /** A server that says this has read the whole form. */
-    private static final Pattern REFUSED_DATA_ID = Pattern.compile("invalid dataId|is illegal");
-
     private static final int MAX_DESCRIPTION = 128;
     private static final int MAX_TAGS = 5;
     private static final int MAX_TAG = 64;
@@ -39,6 +41,7 @@ final class TargetLimits implements ConfigPlan.Target {
     private static final int MAX_SCHEMA = 32_768;
 
     private final ConfigClient client;
+    private final ConfigProbes probes;
     private final ServerKind kind;
     private final int parallel;
     private final Optional<ConfigDatabase> database;
@@ -54,6 +57,7 @@ final class TargetLimits implements ConfigPlan.Target {
     TargetLimits(ConfigServer target, String author) throws IOException {
         this.author = author;
         this.client = target.client();
+        this.probes = new ConfigProbes(client);
         this.kind = client.kind();
         this.parallel = target.parallel();
         this.database = target.database();
@@ -144,7 +148,7 @@ final class TargetLimits implements ConfigPlan.Target {
     }
 
     private static Optional<String> byRule(Namespace namespace, ServerKind kind) {
-        if (ConfigClient.isBefore12(kind)) {
+        if (kind.isBefore12()) {
             return Optional.of("Nacos before 1.2 chooses namespace ids itself. Upgrade the target");
         }
         if (namespace.id().equals(ConfigKey.PUBLIC) && mergesPublic(kind)) {
@@ -217,13 +221,11 @@ final class TargetLimits implements ConfigPlan.Target {
 
     private Optional<String> whyNotSize(Release release) throws IOException {
         String content = release.content();
-        if (content.length() < Form.SMALL) {
-            return Optional.empty();
-        }
-        long bytes = client.form(release).compact().length;
+        long bytes = probes.largeFormBytes(release);
         if (bytes > largestTaken && bytes < smallestRefused) {
             // a server that does not explain even a small request cannot be probed
-            if (readsForm(release.key(), content) || !readsForm(release.key(), "small")) {
+            if (probes.readsForm(release.key(), content)
+                    || !probes.readsForm(release.key(), "small")) {
                 largestTaken = bytes;
             } else {
                 smallestRefused = bytes;
@@ -238,16 +240,6 @@ final class TargetLimits implements ConfigPlan.Target {
                                 .formatted(bytes));
     }
 
-    /** Sends the content under a data id that no Nacos accepts. */
-    private boolean readsForm(ConfigKey key, String content) throws RefusedException {
-        ConfigKey illegal =
-                new ConfigKey(key.namespace(), key.group(), "!".repeat(key.dataId().length()));
-        ServerCall call = client.publication(Config.of(illegal, content));
-        return answer(call)
-                .filter(reply -> REFUSED_DATA_ID.matcher(reply.text()).find())
-                .isPresent();
-    }
-
     private Optional<String> whyNotText(Item item) throws IOException {
         if (columns != null) {
             return columns.whyNot(item);
@@ -259,9 +251,9 @@ final class TargetLimits implements ConfigPlan.Target {
         if (holdsFourByteCharacters == null) {
             // MySQL fails a search for a character that the column cannot hold
             holdsFourByteCharacters =
-                    !searches("plain")
-                            || searches(Character.toString(0x1F600))
-                            || !searches("plain");
+                    !probes.searches("plain")
+                            || probes.searches(Character.toString(0x1F600))
+                            || !probes.searches("plain");
         }
         return holdsFourByteCharacters
                 ? Optional.empty()
@@ -269,32 +261,5 @@ final class TargetLimits implements ConfigPlan.Target {
                         "the target's database cannot hold its four-byte characters, such as emoji."
                                 + " Convert the columns content of config_info, his_config_info,"
                                 + " config_info_beta and config_info_gray to utf8mb4");
-    }
-
-    /** Servers before 2.2 have no search in contents. */
-    private boolean searches(String text) throws RefusedException {
-        ServerCall call =
-                client.isV3()
-                        ? client.search("blur", "*").with("configDetail", text)
-                        : ServerCall.of("GET", "/v2/cs/config/searchDetail")
-                                .with("search", "blur")
-                                .with("tenant", "*")
-                                .with("group", "")
-                                .with("dataId", "")
-                                .with("config_detail", text);
-        return answer(call.with("pageNo", "1").with("pageSize", "1"))
-                .filter(ServerReply::isOk)
-                .isPresent();
-    }
-
-    /** Empty if the server drops the connection or stays silent, as it may on a failed probe. */
-    private Optional<ServerReply> answer(ServerCall call) throws RefusedException {
-        try {
-            return Optional.of(client.server().once(call));
-        } catch (RefusedException e) {
-            throw e;
-        } catch (IOException noAnswer) {
-            return Optional.empty();
-        }
     }
 }

@@ -3,8 +3,9 @@ package dev.catamaran.tool.config;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.catamaran.tool.live.RefusedException;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigProbes;
+import dev.catamaran.tool.model.config.Item;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,10 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The tables of users, roles and permissions. They are copied by SQL, because Nacos's API takes no
@@ -59,9 +57,7 @@ final class UserTables {
 
     /** Nacos 1.1 has no table of permissions. */
     private static List<Table> tablesOf(ConfigClient client) {
-        return ConfigClient.isBefore12(client.kind())
-                ? TABLES.subList(0, TABLES.indexOf(PERMISSIONS))
-                : TABLES;
+        return client.kind().isBefore12() ? TABLES.subList(0, TABLES.indexOf(PERMISSIONS)) : TABLES;
     }
 
     static void read(ConfigDatabase database, ConfigClient client, Snapshot into)
@@ -89,19 +85,10 @@ final class UserTables {
         }
     }
 
-    /** What the server answers if it does not let its embedded Derby be queried. */
-    static Optional<String> whyNotEmbedded(ConfigClient client) throws IOException {
-        ServerReply reply = client.server().probe(query(client, "SELECT COUNT(*) FROM users"));
-        JsonNode json = reply.anyJson();
-        return reply.isOk() && json.path("data").isArray()
-                ? Optional.empty()
-                : Optional.of(json.path("message").asString("status " + reply.status()));
-    }
-
     /** Reads the tables of an embedded Derby through the server's query API for administrators. */
     static void readEmbedded(ConfigClient client, Snapshot into) throws IOException {
         for (Table table : tablesOf(client)) {
-            JsonNode page;
+            List<List<String>> page;
             long offset = 0;
             do {
                 String sql =
@@ -111,29 +98,13 @@ final class UserTables {
                                         String.join(", ", table.columns()),
                                         offset,
                                         DERBY_PAGE);
-                ServerReply reply = client.server().call(query(client, sql));
-                page = reply.json().path("data");
-                if (!page.isArray()) {
-                    throw reply.unexpected();
-                }
-                for (JsonNode row : page) {
-                    List<String> values =
-                            table.columns().stream()
-                                    .map(
-                                            name ->
-                                                    row.path(name.toUpperCase(Locale.ROOT))
-                                                            .asString(""))
-                                    .toList();
-                    into.add(table.item().apply(values));
+                page = new ConfigProbes(client).queryDerby(sql, table.columns());
+                for (List<String> row : page) {
+                    into.add(table.item().apply(row));
                 }
                 offset += DERBY_PAGE;
             } while (page.size() == DERBY_PAGE);
         }
-    }
-
-    private static ServerCall query(ConfigClient client, String sql) {
-        return ServerCall.of("GET", client.isV3() ? "/v3/admin/cs/ops/derby" : "/v1/cs/ops/derby")
-                .with("sql", sql);
     }
 
     /**

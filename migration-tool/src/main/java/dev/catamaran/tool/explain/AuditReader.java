@@ -1,7 +1,9 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.registry.settings.SavedText;
-import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Reads audits from members and from files in which they were kept. */
 public final class AuditReader {
@@ -41,13 +42,14 @@ public final class AuditReader {
         List<String> lines = new ArrayList<>();
         long after = 0;
         while (lines.size() < MAX_LINES) {
-            String path = "/catamaran/v1/audit?after=" + after + "&limit=" + PAGE;
-            Optional<String> answer = ask.get(member, path);
-            if (answer.isEmpty()) {
+            ServerCall call =
+                    ServerCall.atRoot("/catamaran/v1/audit").with("after", Long.toString(after));
+            ServerReply answer = ask.get(member, call.with("limit", Integer.toString(PAGE)));
+            if (!answer.isOk()) {
                 throw new IOException(
                         member + " has no audit: it is no Catamaran member, or an older one");
             }
-            List<String> page = answer.get().lines().toList();
+            List<String> page = answer.text().lines().toList();
             lines.addAll(page);
             AuditLines known = AuditLines.of(member.toString(), lines);
             if (page.isEmpty() || known.problem().isPresent()) {

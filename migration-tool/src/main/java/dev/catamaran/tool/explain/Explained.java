@@ -1,7 +1,7 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.LiveNode.Moved;
-import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +52,7 @@ record Explained(
     /** The same with the cluster's context path in what the findings tell to call. */
     Explained in(ClusterAccess access) {
         UnaryOperator<String> rewrite =
-                text -> text.replace("/nacos/v1/", access.path("/nacos/v1/"));
+                text -> text.replace("/nacos/v1/", access.context() + "/v1/");
         return new Explained(
                 stories,
                 live,

@@ -2,6 +2,7 @@ package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.LiveNode.Moved;
 import dev.catamaran.tool.explain.LiveNode.SpokenReason;
+import dev.catamaran.tool.live.nacos.ServerApi;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -46,7 +47,7 @@ final class ExplainedJson {
         json.put("address", node.address());
         json.put("version", node.version().orElse(null));
         json.put("trouble", node.trouble().orElse(null));
-        json.put("upgraded", node.upgrade().map(LiveNode.Upgrade::upgraded).orElse(null));
+        json.put("upgraded", node.upgrade().map(ServerApi.Upgrade::upgraded).orElse(null));
         json.put("phase", node.reasons().map(LiveNode.Spoken::phase).orElse(null));
         json.put("because", node.reasons().map(said -> said.standing().because()).orElse(null));
         json.put("epoch", node.reasons().flatMap(said -> said.standing().epoch()).orElse(null));

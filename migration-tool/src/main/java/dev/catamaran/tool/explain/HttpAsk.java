@@ -1,8 +1,11 @@
 package dev.catamaran.tool.explain;
 
-import dev.catamaran.tool.explain.vitals.HttpLook;
-import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.HttpLook;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashSet;
@@ -15,9 +18,7 @@ final class HttpAsk implements LiveReader.Ask, AutoCloseable {
     private final ClusterAccess access;
     private final HttpLook http;
 
-    /** Each server and path that answered 401 or 403. */
-    private final Set<String> refused = new HashSet<>();
-
+    private final Set<URI> refusedLists = new HashSet<>();
     private Optional<URI> refusingMember = Optional.empty();
 
     HttpAsk(ClusterAccess access) {
@@ -26,26 +27,26 @@ final class HttpAsk implements LiveReader.Ask, AutoCloseable {
     }
 
     @Override
-    public Optional<String> get(URI base, String path) throws IOException {
-        HttpLook.Answer answer = http.get(base, path);
-        if (answer.shut()) {
-            refused.add(base + path);
-            if (path.startsWith("/catamaran/") && isMember(base)) {
-                refusingMember = Optional.of(base);
-                throw access.refusedBy(base);
-            }
+    public ServerReply get(URI base, ServerCall call) throws IOException {
+        ServerReply reply = http.at(base).send(call);
+        if (reply.isForbidden() && ClusterApi.asksForNodes(call)) {
+            refusedLists.add(base);
         }
-        return Optional.of(answer).filter(HttpLook.Answer::ok).map(HttpLook.Answer::text);
+        if (reply.isForbidden() && call.isOutsideContext() && isMember(base)) {
+            refusingMember = Optional.of(base);
+            throw access.refusedBy(base);
+        }
+        return reply;
     }
 
     /** A gateway may refuse every path outside the context path; a member leaves this one open. */
     private boolean isMember(URI base) throws IOException {
-        int status = http.get(base, "/catamaran/v1/healthz/ready").status();
+        int status = http.at(base).send(ServerCall.atRoot("/catamaran/v1/healthz/ready")).status();
         return status == 200 || status == 503;
     }
 
-    boolean wasRefused(URI base, String path) {
-        return refused.contains(base + path);
+    boolean refusedItsList(URI base) {
+        return refusedLists.contains(base);
     }
 
     /** A member that refused told nothing, and must not be reported as one that is down. */

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.NodeEvent.Member;
+import dev.catamaran.tool.live.nacos.ClusterApi.Group;
+import dev.catamaran.tool.live.nacos.ServerApi.Upgrade;
 import dev.catamaran.tool.plan.Situation.Storage;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,41 +100,6 @@ record LiveNode(
 
         Deployment {
             aliases = List.copyOf(aliases);
-        }
-    }
-
-    /**
-     * One raft group in the eyes of this server.
-     *
-     * @param leader ip:port of the raft, empty for none
-     * @param members raft addresses, that is HTTP port − 1000
-     */
-    record Group(Optional<String> leader, List<String> members) {
-        Group {
-            members = List.copyOf(members);
-        }
-    }
-
-    /**
-     * The figures of {@code /nacos/v1/ns/upgrade/ops/metrics}.
-     *
-     * @param tasks copies that wait
-     * @param onlyV1 services that only the 1.x model has, {@code namespace##group@@name}
-     * @param onlyV2 services that only the 2.x model has
-     */
-    record Upgrade(
-            boolean upgraded,
-            boolean doubleWrite,
-            long tasks,
-            long servicesV1,
-            long servicesV2,
-            long instancesV1,
-            long instancesV2,
-            List<String> onlyV1,
-            List<String> onlyV2) {
-        Upgrade {
-            onlyV1 = List.copyOf(onlyV1);
-            onlyV2 = List.copyOf(onlyV2);
         }
     }
 

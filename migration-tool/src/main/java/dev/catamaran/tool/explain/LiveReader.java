@@ -2,13 +2,17 @@ package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.LiveNode.Deployment;
 import dev.catamaran.tool.explain.LiveNode.Foretold;
-import dev.catamaran.tool.explain.LiveNode.Group;
 import dev.catamaran.tool.explain.LiveNode.Moved;
 import dev.catamaran.tool.explain.LiveNode.Spoken;
 import dev.catamaran.tool.explain.LiveNode.SpokenReason;
 import dev.catamaran.tool.explain.LiveNode.Standing;
-import dev.catamaran.tool.explain.LiveNode.Upgrade;
 import dev.catamaran.tool.explain.NodeEvent.Member;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.ClusterApi.Group;
+import dev.catamaran.tool.live.nacos.ClusterApi.Node;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.plan.Situation.Storage;
 import java.io.IOException;
 import java.net.URI;
@@ -23,32 +27,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the servers of a running cluster, ours and real ones up to 2.5, without changing any. */
 final class LiveReader {
 
-    static final String MEMBER_LIST = "/nacos/v1/core/cluster/nodes?withInstances=false";
-
     private static final int MAX_NODES = 64;
-    private static final int MAX_NAMES = 1_000;
-
-    private record Answer(JsonNode body) {}
 
     /** How a server is asked; an implementation changes nothing there and repeats nothing. */
     interface Ask {
-        /**
-         * The body of an answer with status 200; empty for any other status.
-         *
-         * @throws IOException if there is no answer, or one beyond the implementation's bounds
-         */
-        Optional<String> get(URI base, String path) throws IOException;
+        ServerReply get(URI base, ServerCall call) throws IOException;
     }
 
     private final Ask ask;
-    private final JsonMapper json = JsonMapper.builder().build();
 
     LiveReader(Ask ask) {
         this.ask = ask;
@@ -128,11 +119,8 @@ final class LiveReader {
     private LiveNode one(URI base) {
         String address = base.getAuthority();
         try {
-            Optional<Answer> ours = get(base, "/catamaran/v1/status");
-            if (ours.isPresent() && ours.get().body().has("phase")) {
-                return our(base, ours.get().body());
-            }
-            return real(base);
+            JsonNode status = get(base, "/status");
+            return status.has("phase") ? our(base, status) : real(base);
         } catch (IOException e) {
             return LiveNode.silent(address, reason(e));
         }
@@ -140,19 +128,16 @@ final class LiveReader {
 
     private LiveNode our(URI base, JsonNode status) throws IOException {
         List<SpokenReason> reasons = new ArrayList<>();
-        Optional<Answer> explained = get(base, "/catamaran/v1/explain");
-        if (explained.isPresent()) {
-            for (JsonNode reason : explained.get().body()) {
-                reasons.add(
-                        new SpokenReason(
-                                text(reason, "rule"),
-                                text(reason, "step"),
-                                text(reason, "member"),
-                                text(reason, "since"),
-                                text(reason, "evidence"),
-                                text(reason, "change"),
-                                text(reason, "command")));
-            }
+        for (JsonNode reason : get(base, "/explain")) {
+            reasons.add(
+                    new SpokenReason(
+                            text(reason, "rule"),
+                            text(reason, "step"),
+                            text(reason, "member"),
+                            text(reason, "since"),
+                            text(reason, "evidence"),
+                            text(reason, "change"),
+                            text(reason, "command")));
         }
         List<Member> members = new ArrayList<>();
         for (JsonNode member : status.path("members")) {
@@ -164,7 +149,7 @@ final class LiveReader {
                             Optional.empty(),
                             member.path("self").asBoolean(false)));
         }
-        JsonNode raft = get(base, "/catamaran/v1/raft").map(Answer::body).orElse(json.nullNode());
+        JsonNode raft = get(base, "/raft");
         return new LiveNode(
                 base.getAuthority(),
                 Optional.empty(),
@@ -188,18 +173,15 @@ final class LiveReader {
 
     private List<String> differing(URI base) throws IOException {
         List<String> differing = new ArrayList<>();
-        Optional<Answer> copies = get(base, "/catamaran/v1/copies");
-        if (copies.isPresent()) {
-            for (JsonNode one : copies.get().body().path("differing")) {
-                differing.add(
-                        text(one, "member")
-                                + " since "
-                                + text(one, "since")
-                                + ": "
-                                + text(one, "service")
-                                + ", "
-                                + text(one, "record"));
-            }
+        for (JsonNode one : get(base, "/copies").path("differing")) {
+            differing.add(
+                    text(one, "member")
+                            + " since "
+                            + text(one, "since")
+                            + ": "
+                            + text(one, "service")
+                            + ", "
+                            + text(one, "record"));
         }
         return differing;
     }
@@ -244,17 +226,14 @@ final class LiveReader {
 
     private List<Moved> moves(URI base) throws IOException {
         List<Moved> moves = new ArrayList<>();
-        Optional<Answer> history = get(base, "/catamaran/v1/history");
-        if (history.isPresent()) {
-            for (JsonNode move : history.get().body().path("moves")) {
-                moves.add(
-                        new Moved(
-                                move.path("revision").asLong(0),
-                                text(move, "at"),
-                                text(move, "by"),
-                                where(move),
-                                text(move, "because")));
-            }
+        for (JsonNode move : get(base, "/history").path("moves")) {
+            moves.add(
+                    new Moved(
+                            move.path("revision").asLong(0),
+                            text(move, "at"),
+                            text(move, "by"),
+                            where(move),
+                            text(move, "because")));
         }
         return moves;
     }
@@ -271,177 +250,100 @@ final class LiveReader {
 
     private List<Foretold> foretold(URI base) throws IOException {
         List<Foretold> foretold = new ArrayList<>();
-        Optional<Answer> preflight = get(base, "/catamaran/v1/preflight");
-        if (preflight.isPresent()) {
-            for (JsonNode finding : preflight.get().body()) {
-                foretold.add(
-                        new Foretold(
-                                text(finding, "check"),
-                                text(finding, "member"),
-                                text(finding, "evidence"),
-                                text(finding, "danger"),
-                                text(finding, "advice")));
-            }
+        for (JsonNode finding : get(base, "/preflight")) {
+            foretold.add(
+                    new Foretold(
+                            text(finding, "check"),
+                            text(finding, "member"),
+                            text(finding, "evidence"),
+                            text(finding, "danger"),
+                            text(finding, "advice")));
         }
         return foretold;
     }
 
     private LiveNode real(URI base) throws IOException {
-        String address = base.getAuthority();
-        Optional<Answer> nodes = get(base, MEMBER_LIST);
+        ClusterApi cluster = new ClusterApi(call -> ask.get(base, call));
+        ServerApi server = new ServerApi(cluster.transport());
+        Optional<List<Node>> nodes = cluster.nodes();
         List<Member> members = new ArrayList<>();
         Map<String, Group> groups = new LinkedHashMap<>();
         Optional<String> version = Optional.empty();
         if (nodes.isPresent()) {
-            JsonNode listed = nodes.get().body().path("data");
-            String self = listedAs(base, listed);
-            for (JsonNode node : listed) {
-                Member member = member(node, self);
-                members.add(member);
-                if (member.self()) {
-                    version = member.version();
-                    groups.putAll(groups(node.path("extendInfo").path("raftMetaData")));
+            String self = listedAs(base.getAuthority(), nodes.get(), cluster);
+            for (Node node : nodes.get()) {
+                boolean isSelf = address(node).equals(self);
+                members.add(
+                        new Member(
+                                address(node),
+                                node.state(),
+                                node.version(),
+                                node.readyToUpgrade(),
+                                isSelf));
+                if (isSelf) {
+                    version = node.version();
+                    groups.putAll(node.groups());
                 }
             }
         } else {
-            members.addAll(membersBefore13(base));
+            members.addAll(membersBefore13(base.getAuthority(), cluster));
         }
-        JsonNode state =
-                get(base, "/nacos/v1/console/server/state")
-                        .map(Answer::body)
-                        .orElse(json.nullNode());
-        if (!text(state, "version").isEmpty()) {
-            version = optional(text(state, "version"));
-        }
-        Optional<Upgrade> upgrade =
-                get(base, "/nacos/v1/ns/upgrade/ops/metrics?json=true")
-                        .filter(answer -> answer.body().has("upgraded"))
-                        .map(answer -> upgrade(answer.body()));
+        ServerApi.State state = server.state();
         return new LiveNode(
-                address,
+                base.getAuthority(),
                 Optional.empty(),
-                version,
+                state.version().isEmpty() ? version : optional(state.version()),
                 members,
                 groups,
-                upgrade,
+                server.upgrade(),
                 Optional.empty(),
-                deployment(state, groups));
+                new Deployment(state.standalone(), storage(state, groups), List.of()));
     }
 
-    /** The mode's field was renamed in 2.3; older servers do not tell their database. */
-    private static Deployment deployment(JsonNode state, Map<String, Group> groups) {
-        boolean standalone =
-                List.of(text(state, "standalone_mode"), text(state, "startup_mode"))
-                        .contains("standalone");
-        String platform = text(state, "datasource_platform");
-        Storage storage = Storage.UNKNOWN;
+    private static Storage storage(ServerApi.State state, Map<String, Group> groups) {
+        String database = state.database().orElse("");
         if (groups.containsKey("nacos_config")
-                || platform.equals("derby")
-                || (standalone && platform.isEmpty() && state.has("datasource_platform"))) {
-            storage = Storage.EMBEDDED;
-        } else if (!platform.isEmpty()) {
-            storage = Storage.EXTERNAL;
+                || database.equals("derby")
+                || (state.standalone() && state.database().equals(Optional.of("")))) {
+            return Storage.EMBEDDED;
         }
-        return new Deployment(standalone, storage, List.of());
+        return database.isEmpty() ? Storage.UNKNOWN : Storage.EXTERNAL;
     }
 
-    /** Servers of 1.0 to 1.2 tell their list in the naming module only. */
-    private List<Member> membersBefore13(URI base) throws IOException {
-        String self =
-                get(base, "/nacos/v1/ns/raft/peer")
-                        .flatMap(answer -> optional(text(answer.body(), "ip")))
-                        .orElse(base.getAuthority());
-        return get(base, "/nacos/v1/ns/operator/servers").stream()
-                .flatMap(answer -> answer.body().path("servers").valueStream())
-                .filter(server -> server.has("key"))
-                .map(
-                        server ->
-                                new Member(
-                                        text(server, "key"),
-                                        server.path("alive").asBoolean(false) ? "UP" : "DOWN",
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        text(server, "key").equals(self)))
-                .toList();
+    private static List<Member> membersBefore13(String asked, ClusterApi cluster)
+            throws IOException {
+        String self = cluster.namingSelf().orElse(asked);
+        List<Member> members = new ArrayList<>();
+        for (Map.Entry<String, Boolean> node : cluster.namingNodes().entrySet()) {
+            String address = node.getKey();
+            String state = node.getValue() ? "UP" : "DOWN";
+            members.add(
+                    new Member(
+                            address,
+                            state,
+                            Optional.empty(),
+                            Optional.empty(),
+                            address.equals(self)));
+        }
+        return members;
     }
 
     /** Asked by its name, or through a load balancer, a server lists itself by another address. */
-    private String listedAs(URI base, JsonNode listed) throws IOException {
-        String asked = base.getAuthority();
-        if (listed.valueStream().anyMatch(node -> address(node).equals(asked))) {
-            return asked;
-        }
-        return get(base, "/nacos/v1/core/cluster/self")
-                .map(answer -> address(answer.body().path("data")))
-                .orElse(asked);
+    private static String listedAs(String asked, List<Node> listed, ClusterApi cluster)
+            throws IOException {
+        return listed.stream().anyMatch(node -> address(node).equals(asked))
+                ? asked
+                : cluster.self().map(LiveReader::address).orElse(asked);
     }
 
-    private static String address(JsonNode node) {
-        String address =
-                node.has("address")
-                        ? text(node, "address")
-                        : text(node, "ip") + ":" + node.path("port").asInt(0);
-        // an IPv6 address that cluster.conf has without brackets
-        return address.replaceFirst("^([\\p{XDigit}]*:[\\p{XDigit}:.]*):(\\d+)$", "[$1]:$2");
+    /** Adds the brackets to an IPv6 address that cluster.conf has without. */
+    private static String address(Node node) {
+        return node.address().replaceFirst("^([\\p{XDigit}]*:[\\p{XDigit}:.]*):(\\d+)$", "[$1]:$2");
     }
 
-    private static Member member(JsonNode node, String self) {
-        JsonNode info = node.path("extendInfo");
-        String address = address(node);
-        JsonNode ready = info.path("readyToUpgrade");
-        return new Member(
-                address,
-                text(node, "state"),
-                optional(text(info, "version")),
-                ready.isBoolean() ? Optional.of(ready.asBoolean()) : Optional.empty(),
-                address.equals(self));
-    }
-
-    private static Map<String, Group> groups(JsonNode metadata) {
-        Map<String, Group> groups = new LinkedHashMap<>();
-        metadata.path("metaDataMap")
-                .properties()
-                .forEach(
-                        entry -> {
-                            List<String> peers = new ArrayList<>();
-                            entry.getValue()
-                                    .path("raftGroupMember")
-                                    .forEach(peer -> peers.add(peer.asString("")));
-                            groups.put(
-                                    entry.getKey(),
-                                    new Group(optional(text(entry.getValue(), "leader")), peers));
-                        });
-        return groups;
-    }
-
-    private static Upgrade upgrade(JsonNode json) {
-        return new Upgrade(
-                json.path("upgraded").asBoolean(false),
-                json.path("isDoubleWriteEnabled").asBoolean(true),
-                json.path("doubleWriteDelayTaskCount").asLong(0),
-                json.path("serviceCountV1").asLong(0),
-                json.path("serviceCountV2").asLong(0),
-                json.path("instanceCountV1").asLong(0),
-                json.path("instanceCountV2").asLong(0),
-                names(text(json, "service.V1.not.in.V2")),
-                names(text(json, "service.V2.not.in.V1")));
-    }
-
-    private static List<String> names(String text) {
-        return text.lines().filter(line -> !line.isBlank()).limit(MAX_NAMES).toList();
-    }
-
-    /** The answer as JSON; empty where the server has no such path or answers no JSON. */
-    private Optional<Answer> get(URI base, String path) throws IOException {
-        Optional<String> body = ask.get(base, path);
-        if (body.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(new Answer(json.readTree(body.get())));
-        } catch (JacksonException e) {
-            return Optional.empty();
-        }
+    /** An answer of a member's admin API; missing where the server has no such path. */
+    private JsonNode get(URI base, String path) throws IOException {
+        return ask.get(base, ServerCall.atRoot("/catamaran/v1" + path)).jsonIfOk();
     }
 
     private static String text(JsonNode node, String field) {

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.explain;
 
-import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
 import dev.catamaran.tool.plan.Situation.Storage;
 import java.io.IOException;
 import java.net.URI;
@@ -42,7 +42,7 @@ public record LiveVersion(
                     node.deployment().storage(),
                     node.deployment().standalone(),
                     node.trouble(),
-                    http.wasRefused(base, LiveReader.MEMBER_LIST));
+                    http.refusedItsList(base));
         }
     }
 }

@@ -75,7 +75,7 @@ final class PeerRules {
                         "the member runs, but is DOWN for " + String.join(", ", servers),
                         "Nacos sends no instances to a server that it takes for DOWN; that is"
                                 + " normal only for some seconds after a start",
-                        List.of(LiveReader.MEMBER_LIST + " of those servers"),
+                        List.of("/nacos/v1/core/cluster/nodes of those servers"),
                         List.of(
                                 "look for peer-refused in this answer and in the member's log",
                                 "check that those servers can reach its HTTP port")));

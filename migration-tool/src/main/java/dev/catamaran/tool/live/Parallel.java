@@ -11,16 +11,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Sends one request for each of many things, several at once. */
-final class Parallel {
+public final class Parallel {
 
-    interface Request<K, V> {
+    public interface Request<K, V> {
         V ask(K key) throws IOException;
     }
 
     private Parallel() {}
 
     /** The answers in the order of the keys; the first failure ends all. */
-    static <K, V> List<V> map(Collection<K> keys, int threads, Request<K, V> request)
+    public static <K, V> List<V> map(Collection<K> keys, int threads, Request<K, V> request)
             throws IOException {
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.live;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.catamaran.tool.live.nacos.LiveServer;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public record ServerAddress(String root, String context) {
 
     private static final int DEFAULT_PORT = 8848;
     private static final int DEFAULT_TLS_PORT = 443;
-    static final String DEFAULT_CONTEXT = "/nacos";
+    public static final String DEFAULT_CONTEXT = "/nacos";
 
     /** {@link URI} finds no host in names with an underscore, which Compose gives to containers. */
     private static final Pattern AUTHORITY =

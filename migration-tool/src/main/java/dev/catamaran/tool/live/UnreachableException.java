@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnreachableException extends IOException {
 
-    UnreachableException(String message, @Nullable Throwable cause) {
+    public UnreachableException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -1,4 +1,4 @@
-/** Live servers of every generation, read and written by the HTTP interfaces they have. */
+/** What every call to a running server needs: addresses, credentials, HTTP clients, failures. */
 @NullMarked
 package dev.catamaran.tool.live;
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.live.ServerKind;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

@@ -14,9 +14,9 @@ import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.RegistryCommand;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.live.EntryForm;
-import dev.catamaran.tool.live.ServerKind;
 import dev.catamaran.tool.live.VisibleRecords;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.reading.Entries;
 import dev.catamaran.tool.records.RecordSet;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -105,7 +105,7 @@ final class MigrationPlanner {
         for (ServiceEntry entry : found.entries().values()) {
             if (entry.service().ephemeral()
                     && entry.instances().isEmpty()
-                    && EntryForm.isUntouched(entry)
+                    && Entries.isUntouched(entry)
                     && wanted.entry(entry.key()).isEmpty()) {
                 rest = rest.without(entry.key());
             }

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.reconcile.ReconcileLimits;
 import dev.catamaran.tool.config.OnConflict;
-import dev.catamaran.tool.live.Interface;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.Interface;
 
 /**
  * What is to be carried where and how.

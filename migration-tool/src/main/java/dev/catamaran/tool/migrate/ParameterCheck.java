@@ -2,9 +2,9 @@ package dev.catamaran.tool.migrate;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.live.Generation;
-import dev.catamaran.tool.live.ParameterLimits;
-import dev.catamaran.tool.live.ServerKind;
+import dev.catamaran.tool.live.nacos.Generation;
+import dev.catamaran.tool.live.nacos.ParameterLimits;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.util.Map;
 import java.util.Optional;
 

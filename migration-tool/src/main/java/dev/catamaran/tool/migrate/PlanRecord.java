@@ -3,7 +3,7 @@ package dev.catamaran.tool.migrate;
 import dev.catamaran.registry.digest.Digest;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.job.Step;
-import dev.catamaran.tool.live.ServerKind;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,6 @@
 package dev.catamaran.tool.migrate;
 
-import dev.failsafe.Failsafe;
-import dev.failsafe.FailsafeException;
-import dev.failsafe.RetryPolicy;
+import dev.catamaran.tool.live.Polling;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -28,20 +26,9 @@ final class Settling {
      * @param patient whether to look again; no use after a write that was refused
      */
     static MigrationPlan plan(Reading reading, boolean patient) throws IOException {
-        RetryPolicy<MigrationPlan> again =
-                RetryPolicy.<MigrationPlan>builder()
-                        .abortOn(IOException.class)
-                        .handleResultIf(left -> patient && left.writes() > left.unseen())
-                        .withDelay(SHOWN_AFTER)
-                        .withMaxAttempts(MAX_READINGS)
-                        .build();
-        try {
-            return Failsafe.with(again).get(reading::plan);
-        } catch (FailsafeException e) {
-            if (e.getCause() instanceof IOException failed) {
-                throw failed;
-            }
-            throw e;
-        }
+        return Polling.repeat(
+                reading::plan,
+                left -> patient && left.writes() > left.unseen(),
+                pace -> pace.withDelay(SHOWN_AFTER).withMaxAttempts(MAX_READINGS));
     }
 }

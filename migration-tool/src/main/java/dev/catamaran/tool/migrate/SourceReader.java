@@ -1,10 +1,10 @@
 package dev.catamaran.tool.migrate;
 
-import dev.catamaran.tool.live.LiveReading;
-import dev.catamaran.tool.live.LiveRegistry;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.reading.LiveReading;
+import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.RecordSet;
 import java.io.IOException;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Namespace;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,7 +2,10 @@ package dev.catamaran.tool.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +14,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AuditLinesTest {
@@ -81,17 +84,32 @@ class AuditLinesTest {
         AuditLines all =
                 AuditReader.live(
                         member,
-                        (base, path) -> {
+                        (base, call) -> {
+                            String path =
+                                    assertDoesNotThrow(
+                                                    () ->
+                                                            call.uri(
+                                                                    new ServerAddress(
+                                                                            base.toString(), "")))
+                                            .toString();
                             asked.add(path);
                             int after =
                                     Integer.parseInt(path.replaceAll(".*after=(\\d+)&.*", "$1"));
                             int end = Math.min(LINES.size(), after + 3);
-                            return Optional.of(String.join("\n", LINES.subList(after, end)));
+                            return new ServerReply(
+                                    call,
+                                    200,
+                                    String.join("\n", LINES.subList(after, end)),
+                                    Map.of());
                         });
 
         assertThat(all.lines()).hasSize(8);
         assertThat(asked).hasSize(4);
-        assertThatThrownBy(() -> AuditReader.live(member, (base, path) -> Optional.empty()))
+        assertThatThrownBy(
+                        () ->
+                                AuditReader.live(
+                                        member,
+                                        (base, call) -> new ServerReply(call, 404, "", Map.of())))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no audit");
     }

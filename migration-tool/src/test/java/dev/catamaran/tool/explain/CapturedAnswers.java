@@ -1,5 +1,8 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,10 +10,10 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -69,11 +72,17 @@ final class CapturedAnswers implements LiveReader.Ask {
     }
 
     @Override
-    public Optional<String> get(URI base, String path) throws IOException {
+    public ServerReply get(URI base, ServerCall call) throws IOException {
         if (bodies.keySet().stream().noneMatch(url -> url.startsWith(base + "/"))) {
             throw new ConnectException("Connection refused");
         }
-        String plain = path.replace("?withInstances=false", "");
-        return Optional.ofNullable(bodies.get(base + plain));
+        try {
+            String body =
+                    bodies.get(call.uri(new ServerAddress(base.toString(), "/nacos")).toString());
+            return new ServerReply(
+                    call, body == null ? 404 : 200, body == null ? "" : body, Map.of());
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.catamaran.tool.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.explain.vitals.FakeServer;
-import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
 import dev.catamaran.tool.plan.VersionRange;
 import java.io.IOException;
 import java.net.URI;
@@ -341,8 +341,8 @@ class ExamineTest {
                             "/nacos/v1/ns/catalog/services",
                             "{\"serviceList\":[{\"name\":\"mixed\",\"groupName\":\"G1\"}],\"count\":1}")
                     .with(
-                            "/nacos/v1/ns/instance/list?namespaceId=public&serviceName=G1%40%40mixed",
-                            "{\"hosts\":[{\"ephemeral\":true},{\"ephemeral\":false}]}");
+                            "/nacos/v1/ns/instance/list?namespaceId=public&groupName=G1&serviceName=G1%40%40mixed",
+                            "{\"hosts\":[{\"ip\":\"10.0.0.1\",\"ephemeral\":true},{\"ip\":\"10.0.0.2\",\"ephemeral\":false}]}");
 
             assertThat(finding(server, "services-never-balance").path("evidence").toString())
                     .contains("G1@@mixed");

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.tool.live.FakeNacos.Kind;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.reading.LiveReading;
+import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.records.SomeRecords;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import tools.jackson.databind.JsonNode;
 
 /** A live source is read whole, or the reading says what it lacks. */
 class CompletenessTest {
@@ -144,34 +144,6 @@ class CompletenessTest {
             assertThat(read.service().ephemeral()).isTrue();
             assertThat(read.instances()).isEmpty();
         }
-    }
-
-    @Test
-    void losesNoEntryOfAListThatShrinksBetweenPages() throws IOException {
-        List<Integer> list = new ArrayList<>(List.of(1, 2, 3));
-        Pages.Fetch as1x =
-                number -> {
-                    List<Integer> page = list.stream().skip((number - 1) * 2L).limit(2).toList();
-                    int count = page.isEmpty() ? 0 : list.size();
-                    list.remove(Integer.valueOf(1));
-                    return new Pages.Page(FakePages.JSON.valueToTree(page), count);
-                };
-
-        assertThat(Pages.all("numbers", as1x, JsonNode::asInt))
-                .extracting(JsonNode::asInt)
-                .contains(2, 3);
-    }
-
-    @Test
-    void refusesPagesThatNeverAddUp() {
-        Pages.Fetch lossy =
-                number ->
-                        new Pages.Page(
-                                FakePages.JSON.valueToTree(number == 1 ? List.of(1) : List.of()),
-                                2);
-
-        assertThatThrownBy(() -> Pages.all("numbers", lossy, JsonNode::asInt))
-                .isInstanceOf(RefusedException.class);
     }
 
     @Test

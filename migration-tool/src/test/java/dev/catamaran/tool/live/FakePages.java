@@ -15,6 +15,7 @@ import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.ServiceJson;
 import dev.catamaran.tool.live.FakeNacos.Answer;
 import dev.catamaran.tool.live.FakeNacos.Kind;
+import dev.catamaran.tool.live.reading.Entries;
 import dev.catamaran.tool.records.RecordSet;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -416,7 +417,7 @@ final class FakePages {
                                     .map(
                                             entry ->
                                                     InstancesJson.encode(
-                                                            EntryForm.persistent(entry)
+                                                            Entries.persistent(entry)
                                                                     .instances()
                                                                     .values()));
             if (value.isEmpty()) {

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.live.FakeNacos.Kind;
+import dev.catamaran.tool.live.nacos.Generation;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.records.RecordSet;
 import dev.catamaran.tool.records.SomeRecords;
 import java.io.IOException;

@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.live.FakeNacos.Answer;
+import dev.catamaran.tool.live.nacos.Detection;
+import dev.catamaran.tool.live.nacos.Generation;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.Namespaces;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -47,8 +53,7 @@ class LiveServerTest {
         ServerAddress address = ServerAddress.parse(written).orElseThrow();
 
         assertThat(address).hasToString(meant);
-        assertThat(ServerCall.of("GET", "/x").request(address, "").getUri())
-                .hasToString(meant + "/x");
+        assertThat(ServerCall.of("GET", "/x").uri(address)).hasToString(meant + "/x");
     }
 
     @ParameterizedTest
@@ -123,8 +128,9 @@ class LiveServerTest {
     void takesOnlyAMissingRouteForHavingNoNamespaces() throws IOException {
         serve(path -> path.contains("/v3/") ? NOT_FOUND : new Answer(400, "broken"));
         try (LiveServer server = server("/n", Credentials.NONE)) {
-            assertThat(new Namespaces(server, true).list()).isEmpty();
-            assertThatThrownBy(new Namespaces(server, false)::list).hasMessageContaining("broken");
+            assertThat(new Namespaces(server, new ServerKind(Generation.V3X, "")).list()).isEmpty();
+            assertThatThrownBy(new Namespaces(server, new ServerKind(Generation.V2X, ""))::list)
+                    .hasMessageContaining("broken");
         }
     }
 

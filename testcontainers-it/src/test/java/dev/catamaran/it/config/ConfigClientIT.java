@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.MariaDb;
-import dev.catamaran.tool.config.Beta;
-import dev.catamaran.tool.config.Config;
-import dev.catamaran.tool.config.ConfigClient;
-import dev.catamaran.tool.config.ConfigKey;
-import dev.catamaran.tool.config.Namespace;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.Detection;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.Detection;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Namespace;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,9 @@ class ConfigClientIT {
         client.namespaces().create(new Namespace("dev", "dev", ""));
         Namespace renamed = new Namespace("dev", "开发", "a & b");
         client.namespaces().update(renamed);
-        assertThat(client.namespaces().list()).containsExactly(renamed);
+        List<Namespace> listed = client.namespaces().list().orElseThrow();
+        assertThat(listed).hasSize(1);
+        assertThat(client.namespaces().described(listed.get(0))).isEqualTo(renamed);
     }
 
     private static void checkConfig(ConfigClient client, ConfigKey key) throws IOException {

@@ -6,6 +6,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.Instances;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +74,7 @@ public final class BridgeRegistration {
 
     /** Renews the registration in a cluster and reads the others there. */
     public Peers exchange(BridgedCluster cluster) throws IOException {
-        InstanceWriter writer = cluster.member().writer();
+        Instances writer = cluster.member().writer();
         if (!writer.renew(own)) {
             writer.register(own);
         }

@@ -8,6 +8,7 @@ import dev.catamaran.tool.bridge.plan.RemovalHold;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ServiceState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,24 @@
 package dev.catamaran.tool.bridge.cluster;
 
-import dev.catamaran.tool.config.ConfigClient;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.Detection;
-import dev.catamaran.tool.live.Generation;
-import dev.catamaran.tool.live.LiveServer;
-import dev.catamaran.tool.live.Namespaces;
-import dev.catamaran.tool.live.RegistryWriter;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerKind;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.live.nacos.BadReplyException;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigProbes;
+import dev.catamaran.tool.live.nacos.Detection;
+import dev.catamaran.tool.live.nacos.Instances;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.Namespaces;
+import dev.catamaran.tool.live.nacos.RegistryWriter;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +28,12 @@ public final class BridgedServer implements AutoCloseable {
     /** For the few calls that the shared client repeats. The bridge has its own retries. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** A member whose upstreams are merely down gives another reason. */
-    private static final String NO_UPSTREAM = "no Nacos server is listed to serve configuration";
-
     private final LiveServer server;
     private final LongAdder calls = new LongAdder();
     private volatile @Nullable ServerKind kind;
 
     BridgedServer(ServerAddress address, Credentials credentials) {
         server = new LiveServer(address, credentials, PATIENCE);
-    }
-
-    LiveServer server() {
-        return server;
     }
 
     public ServerKind kind() throws IOException {
@@ -51,11 +50,11 @@ public final class BridgedServer implements AutoCloseable {
     }
 
     public Catalog catalog() throws IOException {
-        return new Catalog(this, kind());
+        return new Catalog(this::send, kind());
     }
 
-    public InstanceWriter writer() throws IOException {
-        return new InstanceWriter(this, kind());
+    public Instances writer() throws IOException {
+        return new Instances(this::send, kind());
     }
 
     public Namespaces namespaces() throws IOException {
@@ -68,30 +67,29 @@ public final class BridgedServer implements AutoCloseable {
 
     /** False for a server that runs naming alone, as a Catamaran member without upstream does. */
     public boolean servesConfigs() throws IOException {
-        boolean v3 = kind().generation() == Generation.V3X;
-        ServerCall search =
-                ServerCall.of("GET", v3 ? "/v3/admin/cs/config/list" : "/v1/cs/configs")
-                        .with("search", "accurate")
-                        .with("dataId", "")
-                        .with(v3 ? "groupName" : "group", "")
-                        .with("pageNo", "1")
-                        .with("pageSize", "1");
-        ServerReply reply = server.once(search);
-        if (reply.status() == 503 && reply.text().contains(NO_UPSTREAM)) {
-            return false;
+        return new ConfigProbes(configs()).servesConfigs();
+    }
+
+    /** The addresses in the cluster's member list; none if this user may not read it. */
+    public Set<String> memberList() throws IOException {
+        return new ClusterApi(server::probe, kind()).addresses();
+    }
+
+    /** The namespaces that have services, as far as the server tells this user. */
+    Set<String> namespacesInUse() throws IOException {
+        try {
+            return catalog().names(doubt -> {}).map(Map::keySet).orElse(Set.of());
+        } catch (BadReplyException refused) {
+            return Set.of();
         }
-        return !serving(reply).isNoRoute();
     }
 
-    /** Sends a request once. An answer that says the server is not serving is a failure. */
-    ServerReply send(ServerCall call) throws IOException {
+    /** Sends a request once. Rights may lack for one namespace only, which is no outage. */
+    private ServerReply send(ServerCall call) throws IOException {
         calls.increment();
-        return serving(server.once(call));
-    }
-
-    private static ServerReply serving(ServerReply reply) throws IOException {
-        if (reply.status() == 429 || reply.status() >= 502) {
-            throw reply.unexpected();
+        ServerReply reply = server.once(call).requireServing();
+        if (reply.isForbidden()) {
+            throw new BadReplyException(reply);
         }
         return reply;
     }

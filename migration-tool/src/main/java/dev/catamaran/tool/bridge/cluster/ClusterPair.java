@@ -3,8 +3,8 @@ package dev.catamaran.tool.bridge.cluster;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.bridge.plan.CopyPlanner;
-import dev.catamaran.tool.live.Generation;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.Generation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -69,8 +69,8 @@ public final class ClusterPair implements AutoCloseable {
     /** Adds a cluster's namespaces: those in its console, and those used without being declared. */
     public void discover(BridgedCluster cluster) throws IOException {
         BridgedServer member = cluster.member();
-        namespaces.addAll(member.catalog().namespacesInUse());
-        member.namespaces().listed().ifPresent(namespaces::addAll);
+        namespaces.addAll(member.namespacesInUse());
+        member.namespaces().ids().ifPresent(namespaces::addAll);
     }
 
     /** Adds the old cluster's namespaces that only its configs reveal. Reads every config. */
@@ -108,8 +108,8 @@ public final class ClusterPair implements AutoCloseable {
     public Optional<String> mismatch() throws IOException {
         BridgedServer oldMember = older().member();
         BridgedServer newMember = newer().member();
-        Set<String> oldList = oldMember.catalog().members();
-        Set<String> newList = newMember.catalog().members();
+        Set<String> oldList = oldMember.memberList();
+        Set<String> newList = newMember.memberList();
         // standalone servers in two containers may well report the same address
         boolean standalones = oldList.size() == 1 && newList.size() == 1;
         Optional<String> shared = oldList.stream().filter(newList::contains).sorted().findFirst();

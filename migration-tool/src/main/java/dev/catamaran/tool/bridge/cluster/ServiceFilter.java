@@ -3,7 +3,7 @@ package dev.catamaran.tool.bridge.cluster;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.config.ConfigKey;
+import dev.catamaran.tool.model.config.ConfigKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

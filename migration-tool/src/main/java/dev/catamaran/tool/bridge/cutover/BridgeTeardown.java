@@ -7,10 +7,10 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.bridge.cluster.BridgeRegistration;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
-import dev.catamaran.tool.bridge.cluster.InstanceWriter;
 import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.bridge.sync.ConfigCopier;
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.live.nacos.Instances;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public record BridgeTeardown(int unmarked, int withdrawn, List<String> problems)
             for (Direction direction : pair.directions()) {
                 Map<InstanceKey, InstanceRecord> copies = copies(pair, survey, direction);
                 found |= !copies.isEmpty();
-                InstanceWriter writer = direction.target().member().writer();
+                Instances writer = direction.target().member().writer();
                 problems.addAll(
                         PairSnapshot.forEach(
                                 "removing marks and copies",
@@ -115,9 +115,9 @@ public record BridgeTeardown(int unmarked, int withdrawn, List<String> problems)
         return copies;
     }
 
-    private static void release(InstanceWriter writer, InstanceRecord copy) throws IOException {
+    private static void release(Instances writer, InstanceRecord copy) throws IOException {
         if (CopyMarks.isEdited(copy)) {
-            writer.removeMarksFromEdit(copy);
+            writer.removeFromEdit(copy, CopyMarks.KEYS);
         }
         if (copy.ephemeral()) {
             writer.deregister(copy);

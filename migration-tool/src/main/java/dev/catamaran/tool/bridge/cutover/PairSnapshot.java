@@ -2,12 +2,12 @@ package dev.catamaran.tool.bridge.cutover;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.cluster.BadReplyException;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
 import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.live.nacos.BadReplyException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,7 +67,7 @@ record PairSnapshot(List<Service> services, List<String> unread) {
                     keys.addAll(
                             cluster.member()
                                     .catalog()
-                                    .list(namespace, false, direction.planner().marks())
+                                    .summaries(namespace, false, labels -> false)
                                     .keySet());
                 } catch (IOException e) {
                     unread.add("namespace " + namespace + ": " + cluster.explain(e));

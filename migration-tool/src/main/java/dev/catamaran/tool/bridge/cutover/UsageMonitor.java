@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.BridgedServer;
-import dev.catamaran.tool.bridge.cluster.Catalog;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
 import dev.catamaran.tool.bridge.cluster.Direction;
 import dev.catamaran.tool.bridge.cluster.ServiceFilter;
@@ -15,8 +14,9 @@ import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.bridge.plan.Finding;
 import dev.catamaran.tool.bridge.sync.ConfigCopier;
-import dev.catamaran.tool.config.ConfigKey;
 import dev.catamaran.tool.live.Progress;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.model.config.ConfigKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -200,7 +200,7 @@ public final class UsageMonitor {
 
     /** A member that collects subscribers from the others omits those that fail to answer. */
     private void checkEveryMemberIsNamed() throws IOException {
-        Set<String> listed = pair.older().member().catalog().members();
+        Set<String> listed = pair.older().member().memberList();
         if (listed.isEmpty()) {
             blockers.add(
                     "the old cluster's member list cannot be read. Name an admin by --old-user");

@@ -2,7 +2,7 @@ package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
-import dev.catamaran.tool.bridge.cluster.ServiceState;
+import dev.catamaran.tool.live.nacos.ServiceState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.cluster.BadReplyException;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.BridgedServer;
-import dev.catamaran.tool.bridge.cluster.Catalog;
-import dev.catamaran.tool.bridge.cluster.Catalog.Summary;
 import dev.catamaran.tool.bridge.cluster.Direction;
 import dev.catamaran.tool.bridge.plan.CopyMarks;
-import dev.catamaran.tool.live.Generation;
 import dev.catamaran.tool.live.RefusedException;
-import dev.catamaran.tool.live.ServerKind;
+import dev.catamaran.tool.live.nacos.BadReplyException;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.Catalog.Summary;
+import dev.catamaran.tool.live.nacos.Generation;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ final class ChangePoller {
 
     /** Whether the last sweep found copies that need renewal or removal. */
     boolean sawCopies() {
-        return summaries().anyMatch(Summary::hasCopies);
+        return summaries().anyMatch(Summary::anyMarked);
     }
 
     /** Whether a service can move to a member that has not heard its heartbeats. */
@@ -83,7 +83,7 @@ final class ChangePoller {
         try {
             ServerKind kind = cluster.member().kind();
             distroOf1x = kind.generation() == Generation.V1X;
-            Set<String> now = cluster.member().catalog().members();
+            Set<String> now = cluster.member().memberList();
             if (!now.isEmpty() && !members.isEmpty() && !now.equals(members)) {
                 cluster.hold().disturbed(BridgeContext.now());
             }
@@ -170,7 +170,11 @@ final class ChangePoller {
                 continue;
             }
             try {
-                compare(namespace, catalog.list(namespace, sweep, incoming), sweep, different);
+                compare(
+                        namespace,
+                        catalog.summaries(namespace, sweep, incoming::owns),
+                        sweep,
+                        different);
                 listed = true;
             } catch (BadReplyException e) {
                 refused.put(namespace, e);

@@ -3,16 +3,16 @@ package dev.catamaran.tool.bridge.sync;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.cluster.BadReplyException;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
 import dev.catamaran.tool.bridge.cluster.Direction;
-import dev.catamaran.tool.bridge.cluster.InstanceWriter;
-import dev.catamaran.tool.bridge.cluster.ServiceState;
 import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.bridge.plan.CopyPlan;
 import dev.catamaran.tool.bridge.plan.CopyPlanner;
 import dev.catamaran.tool.bridge.plan.CopyWrite;
 import dev.catamaran.tool.bridge.plan.Finding;
+import dev.catamaran.tool.live.nacos.BadReplyException;
+import dev.catamaran.tool.live.nacos.Instances;
+import dev.catamaran.tool.live.nacos.ServiceState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -138,7 +138,7 @@ final class InstanceCopier {
         List<InstanceRecord> leased = new ArrayList<>(plan.kept());
         long next = NEVER;
         try {
-            InstanceWriter writer = target.member().writer();
+            Instances writer = target.member().writer();
             if (direction.planner().copiesPersistent()) {
                 ServiceSettings.copy(context, from, to, plan);
             }
@@ -170,7 +170,7 @@ final class InstanceCopier {
         }
     }
 
-    private boolean send(InstanceWriter writer, CopyWrite write, int count) throws IOException {
+    private boolean send(Instances writer, CopyWrite write, int count) throws IOException {
         context.awaitWritePermit();
         long backoff = Math.min(MAX_BACKOFF_MILLIS, SETTLE_MILLIS << Math.min(count - 1, 6));
         String address = write.copy().key().address();
@@ -179,7 +179,11 @@ final class InstanceCopier {
             if (write.action() == CopyWrite.Action.WITHDRAW && count == 1) {
                 target.hold().withdrawing();
             }
-            writer.apply(write);
+            switch (write.action()) {
+                case REGISTER -> writer.register(write.copy());
+                case WITHDRAW -> writer.deregister(write.copy());
+                case DISABLE -> writer.disable(CopyMarks.stripped(write.copy()));
+            }
         } catch (BadReplyException e) {
             done = false;
             failing = true;
@@ -201,21 +205,25 @@ final class InstanceCopier {
         return done;
     }
 
-    private void reregisterOne(InstanceWriter writer) throws IOException {
+    private void reregisterOne(Instances writer) throws IOException {
         replicate = false;
         if (!plan.kept().isEmpty()) {
             writer.register(plan.kept().get(0).withHealthy(true));
         }
     }
 
-    /** Each edit stores the marks anew, also one that restores the original values. */
-    private void cleanEdits(InstanceWriter writer) throws IOException {
+    /**
+     * Nacos 2.x stores an operator's edit by address, with the marks, so an application that later
+     * registers there would look like a copy. Each edit stores the marks anew, also one that
+     * restores the original values.
+     */
+    private void cleanEdits(Instances writer) throws IOException {
         Map<InstanceKey, InstanceRecord> current = new HashMap<>();
         for (InstanceRecord copy : plan.kept()) {
             InstanceRecord before = edited.get(copy.key());
             boolean isEdited = CopyMarks.isEdited(copy);
             if (isEdited ? !copy.equals(before) : before != null) {
-                writer.removeMarksFromEdit(copy);
+                writer.removeFromEdit(copy, CopyMarks.KEYS);
             }
             if (isEdited) {
                 current.put(copy.key(), copy);

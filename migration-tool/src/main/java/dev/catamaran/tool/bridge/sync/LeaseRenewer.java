@@ -2,10 +2,10 @@ package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.cluster.BadReplyException;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
-import dev.catamaran.tool.bridge.cluster.InstanceWriter;
 import dev.catamaran.tool.bridge.plan.CopyMarks;
+import dev.catamaran.tool.live.nacos.BadReplyException;
+import dev.catamaran.tool.live.nacos.Instances;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -57,7 +57,7 @@ final class LeaseRenewer {
         long next = start + RETRY_MILLIS;
         boolean allThere = true;
         try {
-            InstanceWriter writer = cluster.member().writer();
+            Instances writer = cluster.member().writer();
             boolean failed = false;
             for (InstanceRecord copy : copies) {
                 try {

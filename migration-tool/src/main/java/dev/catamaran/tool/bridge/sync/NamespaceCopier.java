@@ -2,14 +2,13 @@ package dev.catamaran.tool.bridge.sync;
 
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.bridge.cluster.ClusterPair;
-import dev.catamaran.tool.live.Namespaces;
-import dev.catamaran.tool.live.Namespaces.Namespace;
+import dev.catamaran.tool.live.nacos.Namespaces;
+import dev.catamaran.tool.model.config.Namespace;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 
 /** Declares the old cluster's namespaces in the new one, so that its console shows them. */
 final class NamespaceCopier {
@@ -30,7 +29,7 @@ final class NamespaceCopier {
         }
         try {
             Namespaces target = pair.newer().member().namespaces();
-            Optional<SortedSet<String>> present = target.listed();
+            Optional<List<String>> present = target.ids();
             Namespaces source = pair.older().member().namespaces();
             for (Namespace namespace : source.list().orElse(List.of())) {
                 String id = namespace.id();
@@ -38,7 +37,7 @@ final class NamespaceCopier {
                         && pair.filter().includesNamespace(id)
                         && !handled.contains(id)
                         && !present.get().contains(id)) {
-                    Optional<String> refusal = target.create(source.described(namespace));
+                    Optional<String> refusal = target.tryCreate(source.described(namespace));
                     if (refusal.isPresent()) {
                         tell("namespace " + id + " is", refusal.get());
                         continue;

@@ -1,7 +1,8 @@
 package dev.catamaran.tool.bridge.sync;
 
-import dev.catamaran.tool.bridge.cluster.BadReplyException;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
+import dev.catamaran.tool.live.nacos.BadReplyException;
+import dev.catamaran.tool.live.nacos.Condition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -66,16 +67,15 @@ final class ProblemLog {
                 failure.status());
     }
 
-    private static String remedy(IOException failure) {
-        String message = String.valueOf(failure.getMessage());
-        if (message.contains("is persistent service") || message.contains("is ephemeral service")) {
+    private static String remedy(BadReplyException failure) {
+        if (failure.says(Condition.WRONG_KIND)) {
             return "Register the service as the same kind in both clusters";
         }
-        if (message.contains("Param '")) {
+        if (failure.says(Condition.PARAMETER_REFUSED)) {
             return "Change that name or metadata in the application, or set"
                     + " nacos.core.param.check.enabled=false on those servers";
         }
-        if (message.contains("can only have these characters")) {
+        if (failure.says(Condition.NAME_REFUSED)) {
             return "Change that name in the application, or move its consumers first";
         }
         return "See that server's log, or leave this out with --except";

@@ -5,10 +5,10 @@ import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.bridge.cluster.BridgedCluster;
-import dev.catamaran.tool.bridge.cluster.ServiceState;
 import dev.catamaran.tool.bridge.plan.CopyPlan;
-import dev.catamaran.tool.live.RegistryWriter;
 import dev.catamaran.tool.live.VisibleRecords;
+import dev.catamaran.tool.live.nacos.RegistryWriter;
+import dev.catamaran.tool.live.nacos.ServiceState;
 import java.io.IOException;
 
 /**

@@ -1,9 +1,9 @@
 package dev.catamaran.tool.command.common;
 
-import dev.catamaran.tool.live.ClusterAccess;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.live.nacos.LiveServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.catamaran.tool.command.common;
 
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.StatusText;
+import dev.catamaran.tool.live.nacos.LiveServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

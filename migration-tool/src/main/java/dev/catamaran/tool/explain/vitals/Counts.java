@@ -1,6 +1,9 @@
 package dev.catamaran.tool.explain.vitals;
 
-import dev.catamaran.tool.explain.vitals.HttpLook.Answer;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.HttpLook;
+import dev.catamaran.tool.live.nacos.ServerApi;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -8,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /**
  * How much each real server holds, by address. Servers that do not tell a count are missing in it.
@@ -18,38 +20,28 @@ import tools.jackson.databind.JsonNode;
  */
 public record Counts(SortedMap<String, Long> services, SortedMap<String, Long> instances) {
 
-    private static final String LIST =
-            "/nacos/v1/ns/catalog/services?withInstances=false&pageNo=1&pageSize=1"
-                    + "&serviceNameParam=&groupNameParam=&namespaceId=public";
-
-    /** From 2.0.4 on servers tell their figures only when asked so. */
-    private static final String METRICS = "/nacos/v1/ns/operator/metrics?onlyStatus=false";
-
     public Counts {
         services = Collections.unmodifiableSortedMap(new TreeMap<>(services));
         instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     }
 
     static Counts of(HttpLook http, List<URI> servers) {
-        return new Counts(
-                read(http, servers, LIST, "count"), read(http, servers, METRICS, "instanceCount"));
-    }
-
-    private static SortedMap<String, Long> read(
-            HttpLook http, List<URI> servers, String path, String field) {
-        SortedMap<String, Long> counts = new TreeMap<>();
+        SortedMap<String, Long> services = new TreeMap<>();
+        SortedMap<String, Long> instances = new TreeMap<>();
         for (URI server : servers) {
+            String address = server.getAuthority();
             try {
-                Answer answer = http.get(server, path);
-                JsonNode count = VitalsReader.json(answer.ok() ? answer.text() : "").path(field);
-                if (count.isIntegralNumber()) {
-                    counts.put(server.getAuthority(), count.asLong());
-                }
+                new Catalog(http.at(server))
+                        .serviceCount(ServiceKey.DEFAULT_NAMESPACE)
+                        .ifPresent(count -> services.put(address, count));
+                new ServerApi(http.at(server))
+                        .instanceCount()
+                        .ifPresent(count -> instances.put(address, count));
             } catch (IOException silent) {
                 // who does not answer is named elsewhere
             }
         }
-        return counts;
+        return new Counts(services, instances);
     }
 
     /** Whether two servers hold differently much. */

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.explain.vitals;
 
-import dev.catamaran.tool.explain.vitals.HttpLook.Answer;
+import dev.catamaran.tool.live.nacos.HttpLook;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -64,10 +66,10 @@ final class LostPackets {
         Map<URI, Count> counts = new HashMap<>();
         for (URI member : ours) {
             try {
-                Answer answer = http.get(member, METRICS);
+                ServerReply answer = http.at(member).send(ServerCall.atRoot(METRICS));
                 Optional<Double> sent = find(SENT, answer.text());
                 Optional<Double> repeated = find(REPEATED, answer.text());
-                if (answer.ok() && sent.isPresent() && repeated.isPresent()) {
+                if (answer.isOk() && sent.isPresent() && repeated.isPresent()) {
                     counts.put(member, new Count(sent.get(), repeated.get()));
                 }
             } catch (IOException silent) {

@@ -1,17 +1,21 @@
 package dev.catamaran.tool.explain.vitals;
 
-import dev.catamaran.tool.explain.vitals.HttpLook.Answer;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.BadReplyException;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.Instances;
+import dev.catamaran.tool.live.nacos.Transport;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Services that a server of 1.x holds and one of 2.x cannot: 2.x decides for a whole service
@@ -32,24 +36,23 @@ record MixedServices(List<String> found, int unread) {
         found = List.copyOf(found);
     }
 
-    static MixedServices of(HttpLook http, URI base) {
+    static MixedServices of(Transport server) {
+        Catalog catalog = new Catalog(server);
         List<String> found = new ArrayList<>();
         int looked = 0;
         int all = 0;
         try {
-            Answer names = http.get(base, "/nacos/v1/ns/service/names");
-            if (!names.ok()) {
-                return NONE;
-            }
-            for (Map.Entry<String, JsonNode> one :
-                    VitalsReader.json(names.text()).path("services").properties()) {
-                for (String name : withGroups(http, base, one.getKey(), one.getValue())) {
+            for (Map.Entry<String, List<String>> namespace :
+                    catalog.names(doubt -> {}).orElse(Map.of()).entrySet()) {
+                for (ServiceKey key : keys(catalog, namespace.getKey(), namespace.getValue())) {
                     if (all++ < MAX_SERVICES) {
                         looked++;
-                        look(http, base, one.getKey(), name).ifPresent(found::add);
+                        look(server, key).ifPresent(why -> found.add(key.text() + " " + why));
                     }
                 }
             }
+        } catch (BadReplyException noList) {
+            return NONE;
         } catch (IOException silent) {
             return new MixedServices(found, Math.max(1, all - looked));
         }
@@ -57,56 +60,37 @@ record MixedServices(List<String> found, int unread) {
     }
 
     /** Nacos 1.x leaves the group out of these names, but its catalog has it. */
-    private static List<String> withGroups(
-            HttpLook http, URI base, String namespace, JsonNode listed) throws IOException {
-        List<String> names = listed.valueStream().map(name -> name.asString("")).toList();
-        if (names.stream().allMatch(name -> name.contains("@@"))) {
-            return names;
+    private static Collection<ServiceKey> keys(
+            Catalog catalog, String namespace, List<String> names) {
+        List<ServiceKey> named =
+                names.stream().map(name -> ServiceKey.of(namespace, "", name)).toList();
+        if (names.stream().allMatch(name -> name.contains(ServiceKey.GROUP_SEPARATOR))) {
+            return named;
         }
-        Answer catalog =
-                http.get(
-                        base,
-                        "/nacos/v1/ns/catalog/services?withInstances=false&pageNo=1&serviceNameParam=&groupNameParam=&pageSize="
-                                + Integer.MAX_VALUE
-                                + "&namespaceId="
-                                + encoded(namespace));
-        JsonNode services = VitalsReader.json(catalog.text()).path("serviceList");
-        return services.isEmpty()
-                ? names
-                : services.valueStream()
-                        .map(
-                                one ->
-                                        one.path("groupName").asString("")
-                                                + "@@"
-                                                + one.path("name").asString(""))
-                        .toList();
+        try {
+            Set<ServiceKey> listed = catalog.services(namespace);
+            return listed.isEmpty() ? named : listed;
+        } catch (IOException noCatalog) {
+            return named;
+        }
     }
 
-    private static Optional<String> look(HttpLook http, URI base, String namespace, String name)
-            throws IOException {
-        Answer answer =
-                http.get(
-                        base,
-                        "/nacos/v1/ns/instance/list?namespaceId="
-                                + encoded(namespace)
-                                + "&serviceName="
-                                + encoded(name));
-        return answer.ok()
-                ? reason(VitalsReader.json(answer.text()).path("hosts"))
-                        .map(why -> namespace + "##" + name + " " + why)
-                : Optional.empty();
+    private static Optional<String> look(Transport server, ServiceKey key) throws IOException {
+        try {
+            return reason(new Instances(server).list(key));
+        } catch (BadReplyException | RefusedException notShown) {
+            return Optional.empty();
+        }
     }
 
     /** Why these instances cannot be one service of 2.x. */
-    static Optional<String> reason(JsonNode hosts) {
+    private static Optional<String> reason(List<InstanceRecord> instances) {
         Map<Boolean, Integer> kinds = new HashMap<>();
         Map<String, List<String>> clusters = new TreeMap<>();
-        for (JsonNode host : hosts) {
-            kinds.merge(host.path("ephemeral").asBoolean(true), 1, Integer::sum);
-            clusters.computeIfAbsent(
-                            host.path("ip").asString("") + ":" + host.path("port").asInt(0),
-                            any -> new ArrayList<>())
-                    .add(host.path("clusterName").asString(""));
+        for (InstanceRecord instance : instances) {
+            kinds.merge(instance.ephemeral(), 1, Integer::sum);
+            clusters.computeIfAbsent(instance.key().address(), any -> new ArrayList<>())
+                    .add(instance.key().cluster());
         }
         if (kinds.size() > 1) {
             return Optional.of(
@@ -120,9 +104,5 @@ record MixedServices(List<String> found, int unread) {
                 .filter(address -> address.getValue().size() > 1)
                 .findFirst()
                 .map(twice -> "has " + twice.getKey() + " in the clusters " + twice.getValue());
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

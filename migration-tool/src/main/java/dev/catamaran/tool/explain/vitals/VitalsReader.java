@@ -1,11 +1,16 @@
 package dev.catamaran.tool.explain.vitals;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.explain.vitals.HttpLook.Answer;
 import dev.catamaran.tool.explain.vitals.Vitals.Door;
 import dev.catamaran.tool.explain.vitals.Vitals.Port;
 import dev.catamaran.tool.explain.vitals.Vitals.Role;
-import dev.catamaran.tool.live.ClusterAccess;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.live.nacos.HttpLook;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.live.nacos.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,9 +24,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Looks at running real servers from outside, without changing them. */
 public final class VitalsReader implements AutoCloseable {
@@ -38,9 +42,6 @@ public final class VitalsReader implements AutoCloseable {
     private static final int MEMBERS_OFFSET = 1_001;
 
     private static final int CONNECT_MS = 2_000;
-
-    /** Any call that a login protects and that changes nothing. */
-    private static final String PROTECTED = "/nacos/v1/ns/service/list?pageNo=1&pageSize=1";
 
     private final HttpLook http;
     private final GrpcCall grpc = new GrpcCall();
@@ -62,7 +63,7 @@ public final class VitalsReader implements AutoCloseable {
      */
     public Vitals look(URI base, Optional<MemberVersion> version, Set<Role> roles) {
         boolean mayMix = version.map(v -> v.compareTo(WITHOUT_1X) < 0).orElse(true);
-        MixedServices mixed = mayMix ? MixedServices.of(http, base) : MixedServices.NONE;
+        MixedServices mixed = mayMix ? MixedServices.of(http.at(base)) : MixedServices.NONE;
         return new Vitals(
                 base.getAuthority(),
                 ahead(base),
@@ -102,10 +103,10 @@ public final class VitalsReader implements AutoCloseable {
     private Optional<Duration> ahead(URI base) {
         try {
             Instant before = Instant.now();
-            Answer answer = http.get(base, "/nacos/v1/ns/operator/metrics");
+            Optional<Instant> clock = new ServerApi(http.at(base)).clock();
             Duration way = Duration.between(before, Instant.now());
-            return answer.at()
-                    .map(at -> Duration.between(before.plus(way.dividedBy(2)), at).plusMillis(500));
+            return clock.map(
+                    at -> Duration.between(before.plus(way.dividedBy(2)), at).plusMillis(500));
         } catch (IOException silent) {
             return Optional.empty();
         }
@@ -153,19 +154,7 @@ public final class VitalsReader implements AutoCloseable {
 
     private Optional<String> notReady(URI base) {
         try {
-            Answer ready = http.get(base, "/nacos/v1/console/health/readiness");
-            if (ready.status() == 500 || ready.status() == 503) {
-                return Optional.of(line(ready.text()));
-            }
-            Answer metrics = http.get(base, "/nacos/v1/ns/operator/metrics");
-            if (metrics.status() == 503) {
-                // a server that is not UP refuses every call of its naming API, this one too
-                return Optional.of(line(metrics.text()));
-            }
-            String status = metrics.ok() ? json(metrics.text()).path("status").asString("UP") : "";
-            return status.isEmpty() || status.equals("UP")
-                    ? Optional.empty()
-                    : Optional.of("its status is " + status);
+            return new ServerApi(http.at(base)).whyNotReady();
         } catch (IOException silent) {
             return Optional.empty();
         }
@@ -195,16 +184,9 @@ public final class VitalsReader implements AutoCloseable {
     public SortedMap<String, String> told(List<URI> ours, String field) {
         SortedMap<String, String> told = new TreeMap<>();
         for (URI member : ours) {
-            try {
-                String text =
-                        json(http.get(member, "/catamaran/v1/status").text())
-                                .path(field)
-                                .asString("");
-                if (!text.isEmpty()) {
-                    told.put(member.getAuthority(), text);
-                }
-            } catch (IOException silent) {
-                // who does not answer is named elsewhere
+            String text = status(http, member).path(field).asString("");
+            if (!text.isEmpty()) {
+                told.put(member.getAuthority(), text);
             }
         }
         return told;
@@ -227,7 +209,7 @@ public final class VitalsReader implements AutoCloseable {
     /** Whether the server lets this caller read its services. */
     public boolean admits(URI base) {
         try {
-            return http.get(base, PROTECTED).ok();
+            return http.at(base).send(Catalog.cheapRead()).isOk();
         } catch (IOException silent) {
             return false;
         }
@@ -235,14 +217,15 @@ public final class VitalsReader implements AutoCloseable {
 
     private Door door(URI base) {
         try {
-            Answer plain = http.anonymous(base, PROTECTED);
-            if (!plain.shut()) {
-                return plain.ok() ? Door.OPEN : Door.UNKNOWN;
+            Transport server = http.anonymous(base);
+            ServerReply plain = server.send(Catalog.cheapRead());
+            if (!plain.isForbidden()) {
+                return plain.isOk() ? Door.OPEN : Door.UNKNOWN;
             }
-            if (http.get(base, PROTECTED, "serverIdentity", "security").ok()) {
+            if (server.send(Catalog.cheapRead().header("serverIdentity", "security")).isOk()) {
                 return Door.DEFAULT_IDENTITY;
             }
-            return http.get(base, PROTECTED, "User-Agent", "Nacos-Server").ok()
+            return server.send(Catalog.cheapRead().header("User-Agent", "Nacos-Server")).isOk()
                     ? Door.USER_AGENT
                     : Door.CLOSED;
         } catch (IOException silent) {
@@ -250,19 +233,13 @@ public final class VitalsReader implements AutoCloseable {
         }
     }
 
-    static JsonNode json(String text) {
-        JsonMapper mapper = JsonMapper.shared();
+    /** A member's status; missing if it does not answer, which another finding names. */
+    static JsonNode status(HttpLook http, URI member) {
         try {
-            return mapper.readTree(text);
-        } catch (JacksonException noJson) {
-            return mapper.createObjectNode();
+            return http.at(member).send(ServerCall.atRoot("/catamaran/v1/status")).jsonIfOk();
+        } catch (IOException silent) {
+            return MissingNode.getInstance();
         }
-    }
-
-    /** The first of what a server says, on one line. */
-    private static String line(String text) {
-        String one = text.replaceAll("\\s+", " ").strip();
-        return one.length() <= 200 ? one : one.substring(0, 200);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.catamaran.tool.live.admin;
 
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.RefusedException;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;

@@ -1,12 +1,14 @@
 package dev.catamaran.tool.rehearse.upgrade;
 
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.live.nacos.Instances;
+import dev.catamaran.tool.live.nacos.LiveServer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +40,7 @@ final class Heartbeats implements AutoCloseable {
     void start() throws IOException {
         for (int i = 0; i < INSTANCES; i++) {
             int number = i;
-            ServerReply reply =
-                    servers.get(i % servers.size()).call(call("POST", "/v1/ns/instance", i));
-            if (!reply.isOk()) {
-                throw reply.unexpected();
-            }
+            new Instances(servers.get(i % servers.size())::call).register(instance(i));
             threads.scheduleAtFixedRate(
                     () -> beat(number), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
@@ -52,8 +50,7 @@ final class Heartbeats implements AutoCloseable {
         for (int i = 0; i < servers.size(); i++) {
             try {
                 LiveServer server = servers.get((number + i) % servers.size());
-                ServerReply reply = server.once(call("PUT", "/v1/ns/instance/beat", number));
-                if (reply.anyJson().path("code").asInt(0) == 10_200) {
+                if (new Instances(server::once).renew(instance(number))) {
                     return;
                 }
             } catch (IOException down) {
@@ -62,11 +59,9 @@ final class Heartbeats implements AutoCloseable {
         }
     }
 
-    private static ServerCall call(String method, String path, int number) {
-        return ServerCall.of(method, path)
-                .inQuery("serviceName", "CATAMARAN_REHEARSAL@@application-" + number)
-                .inQuery("ip", "127.78.0." + (number + 1))
-                .inQuery("port", "8080");
+    private static InstanceRecord instance(int number) {
+        ServiceKey service = ServiceKey.of("", "CATAMARAN_REHEARSAL", "application-" + number);
+        return Instances.plain(service, "127.78.0." + (number + 1), 8080, true, Map.of());
     }
 
     @Override

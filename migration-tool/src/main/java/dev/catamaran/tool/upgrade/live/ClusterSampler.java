@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.live.LiveRegistry;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Reading.Answer;

@@ -1,8 +1,13 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.live.LiveServer;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.Instances;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServedConfig;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import java.io.IOException;
@@ -11,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.JsonNode;
 
 /** Probes how one server treats its clients. It leaves only a config canary behind. */
 record FingerprintReader(LiveServer anonymous, LiveServer server) {
@@ -35,37 +39,27 @@ record FingerprintReader(LiveServer anonymous, LiveServer server) {
 
     Fingerprint read(boolean withConfigs) throws IOException, InterruptedException {
         Map<String, String> probes = new TreeMap<>();
-        JsonNode switches = server.once(ServerCall.of("GET", "/v1/ns/operator/switches")).json();
-        for (String name : SWITCHES) {
-            if (switches.hasNonNull(name)) {
-                probes.put(Fingerprint.SWITCH + name, switches.path(name).asString());
-            }
-        }
-        probes.put(
-                "metrics-route",
-                outcome(anonymous.probe(ServerCall.of("GET", "/actuator/prometheus"))));
-        probes.put(Fingerprint.ANONYMOUS + "list", access(named("GET", "/v1/ns/instance/list")));
-        probes.put(Fingerprint.ANONYMOUS + "registration", access(instance("POST")));
-        probes.put(
-                "long-metadata",
-                outcome(
-                        server.once(
-                                instance("POST")
-                                        .inQuery(
-                                                "metadata",
-                                                "{\"k\":\""
-                                                        + "v".repeat(METADATA_CHARS)
-                                                        + "\"}"))));
-        server.once(instance("DELETE"));
+        Map<String, String> switches = new ServerApi(server::once).switches();
+        switches.keySet().retainAll(SWITCHES);
+        switches.forEach((name, value) -> probes.put(Fingerprint.SWITCH + name, value));
+        probes.put("metrics-route", outcome(new ServerApi(anonymous::probe).prometheus()));
+        Instances calls = new Instances(server::once);
+        InstanceRecord plain = instance(Map.of());
+        InstanceRecord large = instance(Map.of("k", "v".repeat(METADATA_CHARS)));
+        probes.put(Fingerprint.ANONYMOUS + "list", access(calls.listing(plain.service())));
+        probes.put(Fingerprint.ANONYMOUS + "registration", access(calls.registration(plain)));
+        probes.put("long-metadata", outcome(server.once(calls.registration(large))));
+        server.once(calls.removal(plain));
         if (withConfigs) {
-            probes.put(Fingerprint.ANONYMOUS + "config-read", access(config("GET", "fingerprint")));
-            probes.put(Fingerprint.ANONYMOUS + "config-write", access(config("DELETE", "absent")));
+            probes.put(
+                    Fingerprint.ANONYMOUS + "config-read", access(config("fingerprint").reading()));
+            probes.put(Fingerprint.ANONYMOUS + "config-write", access(config("absent").removal()));
             // the gate's own canary, because a row that Nacos 1.x wrote shows a time zone's effect
             probes.put(
                     "new-config-value",
                     publishAndRead(new Canary(Canary.Kind.CONFIG, 1, false).name()));
             probes.put("chinese-data-id", publishAndRead("指纹"));
-            server.once(config("DELETE", "指纹"));
+            server.once(config("指纹").removal());
         }
         return new Fingerprint(probes);
     }
@@ -86,12 +80,12 @@ record FingerprintReader(LiveServer anonymous, LiveServer server) {
 
     private String publishAndRead(String dataId) throws IOException, InterruptedException {
         String value = UUID.randomUUID().toString();
-        ServerReply reply = server.once(config("POST", dataId).with("content", value));
+        ServerReply reply = server.once(config(dataId).publication(value));
         if (!reply.isOk()) {
             return outcome(reply);
         }
         for (int i = 0; i < READS; i++) {
-            reply = server.once(config("GET", dataId));
+            reply = server.once(config(dataId).reading());
             if (reply.isOk() && reply.text().strip().equals(value)) {
                 return Fingerprint.WORKS;
             }
@@ -100,22 +94,12 @@ record FingerprintReader(LiveServer anonymous, LiveServer server) {
         return reply.isOk() ? "the old value is served" : outcome(reply);
     }
 
-    private static ServerCall named(String method, String path) {
-        return ServerCall.of(method, path)
-                .inQuery("serviceName", Canary.GROUP + "@@fingerprint")
-                .inQuery("groupName", Canary.GROUP);
+    private static InstanceRecord instance(Map<String, String> metadata) {
+        ServiceKey service = ServiceKey.of("", Canary.GROUP, "fingerprint");
+        return Instances.plain(service, "127.0.2.1", 9, true, metadata);
     }
 
-    private static ServerCall instance(String method) {
-        return named(method, "/v1/ns/instance")
-                .inQuery("ip", "127.0.2.1")
-                .inQuery("port", "9")
-                .inQuery("ephemeral", "true");
-    }
-
-    private static ServerCall config(String method, String dataId) {
-        return ServerCall.of(method, "/v1/cs/configs")
-                .inQuery("dataId", dataId)
-                .inQuery("group", Canary.GROUP);
+    private static ServedConfig config(String dataId) {
+        return new ServedConfig(Canary.GROUP, dataId);
     }
 }

@@ -1,13 +1,13 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A running cluster, reached over HTTP. Used by one thread, and {@link #observe} by another. */
 public final class HttpCluster implements ClusterClient, AutoCloseable {
@@ -33,12 +32,15 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
-    private static final String SWITCHES = "/v1/ns/operator/switches";
 
     record Finding(String check, String evidence, String advice) {}
 
     private interface Call<T> {
         T at(NodeReader node) throws IOException;
+    }
+
+    private interface Action {
+        void at(NodeReader node) throws IOException;
     }
 
     private final String contextPath;
@@ -82,6 +84,15 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         }
     }
 
+    private void run(String address, Action action) throws IOException {
+        at(
+                address,
+                node -> {
+                    action.at(node);
+                    return true;
+                });
+    }
+
     /** The addresses in a server's member list. */
     public Set<String> members(String address) throws IOException {
         return at(address, node -> node.members().keySet());
@@ -102,7 +113,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     @Override
     public Optional<String> companionProblem(String address) {
         try {
-            at(address, node -> ok(node.anonymous().probe(ServerCall.of("GET", "/v1/cs/health"))));
+            run(address, node -> new ServerApi(node.anonymous()::probe).requireConfigsHealthy());
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -111,36 +122,17 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public boolean checksAreOn(String address) throws IOException {
-        return at(
-                address,
-                node ->
-                        node.server()
-                                .once(ServerCall.of("GET", SWITCHES))
-                                .json()
-                                .path("healthCheckEnabled")
-                                .asBoolean(true));
+        return at(address, node -> node.api().checksHealth());
     }
 
     @Override
     public void setChecks(String address, boolean on) throws IOException {
-        ServerCall call =
-                ServerCall.of("PUT", SWITCHES)
-                        .inQuery("entry", "check")
-                        .inQuery("value", Boolean.toString(on))
-                        .inQuery("debug", "true");
         if (checksAreOn(address) != on) {
-            at(address, node -> ok(node.server().once(call)));
+            run(address, node -> node.api().setHealthChecks(on));
             if (checksAreOn(address) != on) {
                 throw new IOException(address + " did not take the switch check=" + on);
             }
         }
-    }
-
-    private static ServerReply ok(ServerReply reply) throws IOException {
-        if (!reply.isOk()) {
-            throw reply.unexpected();
-        }
-        return reply;
     }
 
     @Override
@@ -157,12 +149,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void write(String address, Canary canary, String value) throws IOException {
-        at(
-                address,
-                node -> {
-                    new CanaryCalls(node.server(), canary).write(value);
-                    return value;
-                });
+        run(address, node -> new CanaryCalls(node.server(), canary).write(value));
     }
 
     @Override
@@ -177,11 +164,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void storeChecks(String address, boolean on) throws IOException {
-        ServerCall call =
-                ServerCall.of("PUT", SWITCHES)
-                        .inQuery("entry", "check")
-                        .inQuery("value", Boolean.toString(on));
-        at(address, node -> ok(node.server().once(call)));
+        run(address, node -> node.api().storeHealthChecks(on));
     }
 
     @Override
@@ -209,18 +192,8 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     @Override
     public void requestSnapshot(String nacos) throws IOException {
         Member leader = Member.parse(nacos).orElseThrow();
-        Map<String, String> order =
-                Map.of(
-                        "groupId",
-                        NodeReader.GROUP_OF_RECORDS,
-                        "command",
-                        "doSnapshot",
-                        "value",
-                        leader.host() + ":" + (leader.port() - 1_000));
-        ServerCall call =
-                ServerCall.of("POST", "/v1/core/ops/raft")
-                        .jsonBody(JsonMapper.shared().writeValueAsString(order));
-        at(nacos, node -> ok(node.server().once(call)));
+        String raft = leader.host() + ":" + (leader.port() - 1_000);
+        run(nacos, node -> node.cluster().requestSnapshot(ClusterApi.GROUP_OF_1X, raft));
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.live.LiveServer;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.MemberStatus;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.ClusterApi.Node;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
@@ -30,12 +33,9 @@ import tools.jackson.databind.JsonNode;
  */
 record NodeReader(String address, LiveServer anonymous, LiveServer server, AdminClient admin) {
 
-    static final String GROUP_OF_RECORDS = "naming_persistent_service";
-
     /** The groups of Nacos 1.4, for persistent records and for embedded storage. */
-    private static final List<String> GROUPS_OF_1X = List.of(GROUP_OF_RECORDS, "nacos_config");
-
-    record Listed(String address, String state) {}
+    private static final List<String> GROUPS_OF_1X =
+            List.of(ClusterApi.GROUP_OF_1X, "nacos_config");
 
     record Legacy(String rules, int heldBackCount, boolean awaitsSnapshot) {}
 
@@ -88,31 +88,26 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
     }
 
     private String version() throws IOException {
-        ServerReply state = anonymous.probe(ServerCall.of("GET", "/v1/console/server/state"));
-        String version = state.anyJson().path("version").asString("");
-        if (!version.isEmpty()) {
-            return version;
-        }
-        return server.once(ServerCall.of("GET", "/v1/core/cluster/self"))
-                .anyJson()
-                .at("/data/extendInfo/version")
-                .asString("");
+        String version = new ServerApi(anonymous::probe).state().version();
+        return version.isEmpty()
+                ? new ClusterApi(server::once).self().flatMap(Node::version).orElse("")
+                : version;
     }
 
     private NodeState nacos(Software software, String version) throws IOException {
-        String status = get("/v1/ns/operator/metrics").path("status").asString("");
-        JsonNode self = get("/v1/core/cluster/self").at("/data/extendInfo");
+        String status = api().namingStatus();
+        Node self =
+                cluster().self().orElseThrow(() -> new IOException("it tells nothing of itself"));
         Map<String, String> leaders = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> group :
-                self.at("/raftMetaData/metaDataMap").properties()) {
-            String raft = group.getValue().path("leader").asString("");
-            leaders.put(group.getKey(), Member.ofRaft(raft).map(Member::toString).orElse(""));
+        for (Map.Entry<String, ClusterApi.Group> group : self.groups().entrySet()) {
+            Optional<Member> leader = group.getValue().leader().flatMap(Member::ofRaft);
+            leaders.put(group.getKey(), leader.map(Member::toString).orElse(""));
         }
         if (software == Software.NACOS_1) {
             // its status covers the store in use; a 1.4 on the legacy raft has an idle group
             leaders.keySet().retainAll(GROUPS_OF_1X);
-            leaders.remove(GROUP_OF_RECORDS, "");
-            if (leaders.isEmpty() && self.at("/naming/state").asString("").equals("LEADER")) {
+            leaders.remove(ClusterApi.GROUP_OF_1X, "");
+            if (leaders.isEmpty() && self.leadsLegacyRaft()) {
                 leaders.put(NodeState.LEGACY_GROUP, address);
             }
         }
@@ -187,15 +182,24 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
     /** Its member list, with the state of each server. */
     Map<String, String> members() throws IOException {
         Map<String, String> members = new TreeMap<>();
-        for (Listed one :
-                AdminClient.bind(get("/v1/core/cluster/nodes").path("data"), Listed[].class)) {
-            members.put(one.address(), one.state());
-        }
+        cluster()
+                .nodes()
+                .orElseThrow(() -> new IOException("it tells no member list"))
+                .forEach(node -> members.put(node.address(), node.state()));
         return members;
     }
 
-    private JsonNode get(String path) throws IOException {
-        return server.once(ServerCall.of("GET", path)).json();
+    ServerApi api() {
+        return new ServerApi(this::ok);
+    }
+
+    ClusterApi cluster() {
+        return new ClusterApi(this::ok);
+    }
+
+    /** A bad answer is a failure that quotes it, for the operator. */
+    private ServerReply ok(ServerCall call) throws IOException {
+        return server.once(call).requireOk();
     }
 
     void close() {

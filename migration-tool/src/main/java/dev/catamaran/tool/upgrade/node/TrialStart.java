@@ -1,10 +1,11 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.LiveServer;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.live.ServerCall;
-import dev.catamaran.tool.live.ServerReply;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServedConfig;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.upgrade.Ticker;
@@ -110,7 +111,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     private static boolean isReady(ServerAddress address) {
         try (LiveServer server =
                 new LiveServer(address, Credentials.NONE, SERVE_LIMIT, Duration.ofSeconds(5))) {
-            return server.probe(ServerCall.of("GET", "/v1/console/health/readiness")).isOk();
+            return new ServerApi(server::probe).isReady();
         } catch (IOException notListening) {
             return false;
         }
@@ -120,21 +121,22 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     static void exercise(ServerAddress address, Credentials login, Member node)
             throws IOException, InterruptedException {
         String dataId = "prove-" + node.toString().replaceAll("[^A-Za-z0-9.]", "-");
+        ServedConfig config = new ServedConfig("CATAMARAN_UPGRADE", dataId);
         String content = UUID.randomUUID().toString();
         try (LiveServer server = new LiveServer(address, login, SERVE_LIMIT);
                 LiveServer anonymous = new LiveServer(address, Credentials.NONE)) {
             awaitLogin(server);
-            requireOk(server.call(config("POST", dataId).with("content", content)));
+            server.call(config.publication(content)).requireOk();
             ServerReply deleted;
             try {
-                awaitContent(server, dataId, content);
-                if (!login.isNone() && !anonymous.probe(config("GET", dataId)).isForbidden()) {
+                awaitContent(server, config, content);
+                if (!login.isNone() && !anonymous.probe(config.reading()).isForbidden()) {
                     throw new IOException("logins are on, but it did not refuse an anonymous read");
                 }
             } finally {
-                deleted = server.call(config("DELETE", dataId));
+                deleted = server.call(config.removal());
             }
-            requireOk(deleted);
+            deleted.requireOk();
         }
     }
 
@@ -155,26 +157,14 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     }
 
     /** Nacos fills its cache after it has answered the publish. */
-    private static void awaitContent(LiveServer server, String dataId, String content)
+    private static void awaitContent(LiveServer server, ServedConfig config, String content)
             throws IOException, InterruptedException {
         long deadline = Ticker.SYSTEM.nowMs() + SERVE_LIMIT.toMillis();
-        while (!server.call(config("GET", dataId)).text().equals(content)) {
+        while (!server.call(config.reading()).text().equals(content)) {
             if (Ticker.SYSTEM.nowMs() > deadline) {
                 throw new IOException("it took a config, but did not serve the new value");
             }
             Ticker.SYSTEM.pause(POLL);
-        }
-    }
-
-    private static ServerCall config(String method, String dataId) {
-        return ServerCall.of(method, "/v1/cs/configs")
-                .with("dataId", dataId)
-                .with("group", "CATAMARAN_UPGRADE");
-    }
-
-    private static void requireOk(ServerReply reply) throws IOException {
-        if (!reply.isOk()) {
-            throw reply.unexpected();
         }
     }
 }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.bridge.plan.CopyMarks;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ServiceState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,6 +116,6 @@ class CatalogTest {
                 DETAIL + "s",
                 new Answer(200, "{\"serviceList\":[" + services + "],\"count\":500}"));
 
-        assertThat(member.catalog().list("public", false, new CopyMarks("a", "b"))).hasSize(500);
+        assertThat(member.catalog().summaries("public", false, labels -> false)).hasSize(500);
     }
 }

@@ -3,7 +3,7 @@ package dev.catamaran.tool.bridge.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.config.ConfigKey;
+import dev.catamaran.tool.model.config.ConfigKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.command.CatamaranTool;
-import dev.catamaran.tool.config.Beta;
-import dev.catamaran.tool.config.Config;
-import dev.catamaran.tool.config.ConfigKey;
 import dev.catamaran.tool.config.FakeConfigServer;
-import dev.catamaran.tool.config.Namespace;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Namespace;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.records.RecordSet;

@@ -1,0 +1,141 @@
+package dev.catamaran.tool.live.nacos;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One server's view of its cluster: the member list and the raft groups. */
+public record ClusterApi(Transport transport, ServerKind kind) {
+
+    /** The group in which Nacos 1.4 keeps persistent records. */
+    public static final String GROUP_OF_1X = "naming_persistent_service";
+
+    static final String SELF = "/v1/core/cluster/self";
+    static final String SELF_V3 = "/v3/admin/core/cluster/node/self";
+    private static final String NODES = "/v1/core/cluster/nodes";
+
+    /**
+     * A raft group as one server sees it.
+     *
+     * @param leader its raft address, whose port is the HTTP port − 1000
+     * @param members raft addresses
+     * @param error why the server has stopped applying the log; empty if it has not
+     */
+    public record Group(Optional<String> leader, List<String> members, String error) {
+
+        static Group of(JsonNode json) {
+            return new Group(
+                    text(json.path("leader")),
+                    json.path("raftGroupMember")
+                            .valueStream()
+                            .map(one -> one.asString(""))
+                            .toList(),
+                    json.path("errMsg").asString(""));
+        }
+    }
+
+    /**
+     * An entry of the member list.
+     *
+     * @param state such as {@code UP}, {@code SUSPICIOUS} or {@code DOWN}
+     * @param readyToUpgrade what Nacos 2.0 and 2.1 report
+     * @param leadsLegacyRaft whether it leads the raft of 1.x
+     */
+    public record Node(
+            String address,
+            String state,
+            Optional<String> version,
+            Optional<Boolean> readyToUpgrade,
+            String raftAddress,
+            Map<String, Group> groups,
+            boolean leadsLegacyRaft) {
+
+        static Node of(JsonNode json) {
+            JsonNode info = json.path("extendInfo");
+            Map<String, Group> groups = new LinkedHashMap<>();
+            info.at("/raftMetaData/metaDataMap")
+                    .forEachEntry((name, group) -> groups.put(name, Group.of(group)));
+            String ip = json.path("ip").asString("");
+            return new Node(
+                    json.path("address").asString(ip + ":" + json.path("port").asInt(0)),
+                    json.path("state").asString(""),
+                    text(info.path("version")),
+                    info.path("readyToUpgrade").booleanValueOpt(),
+                    ip + ":" + info.path("raftPort").asString(""),
+                    groups,
+                    info.at("/naming/state").asString("").equals("LEADER"));
+        }
+    }
+
+    /** For a server of 1.x or 2.x. */
+    public ClusterApi(Transport transport) {
+        this(transport, ServerKind.ANY_WITH_V1);
+    }
+
+    private static Optional<String> text(JsonNode value) {
+        return Optional.of(value.asString(""))
+                .filter(text -> !text.isBlank() && !text.equals("null"));
+    }
+
+    /** Whether this is the request of {@link #nodes}. */
+    public static boolean asksForNodes(ServerCall call) {
+        return call.toString().endsWith(NODES);
+    }
+
+    /** The member list; empty after a bad answer, which servers before 1.3 give too. */
+    public Optional<List<Node>> nodes() throws IOException {
+        JsonNode list = get(kind.isV3() ? "/v3/admin/core/cluster/node/list" : NODES).path("data");
+        return list.isArray()
+                ? Optional.of(list.valueStream().map(Node::of).toList())
+                : Optional.empty();
+    }
+
+    /** The server's own entry; empty after a bad answer. */
+    public Optional<Node> self() throws IOException {
+        return Optional.of(get(kind.isV3() ? SELF_V3 : SELF).path("data"))
+                .filter(JsonNode::isObject)
+                .map(Node::of);
+    }
+
+    /** The list of the naming module, the only one before 1.3: whether each address is alive. */
+    public Map<String, Boolean> namingNodes() throws IOException {
+        Map<String, Boolean> alive = new LinkedHashMap<>();
+        for (JsonNode server : get("/v1/ns/operator/servers").path("servers")) {
+            text(server.path("key"))
+                    .ifPresent(key -> alive.put(key, server.path("alive").asBoolean(false)));
+        }
+        return alive;
+    }
+
+    /** The server's own address among {@link #namingNodes}. */
+    public Optional<String> namingSelf() throws IOException {
+        return text(get("/v1/ns/raft/peer").path("ip"));
+    }
+
+    /** The members' addresses from whichever list the server has; none if it does not tell. */
+    public Set<String> addresses() throws IOException {
+        Optional<List<Node>> nodes = nodes();
+        if (nodes.isEmpty() && !kind.isV3()) {
+            return namingNodes().keySet();
+        }
+        return nodes.orElse(List.of()).stream().map(Node::address).collect(Collectors.toSet());
+    }
+
+    /** Has the group's leader, which has this raft address, take a snapshot. */
+    public void requestSnapshot(String group, String leader) throws IOException {
+        Map<String, String> order =
+                Map.of("groupId", group, "command", "doSnapshot", "value", leader);
+        String body = JsonMapper.shared().writeValueAsString(order);
+        transport.send(ServerCall.of("POST", "/v1/core/ops/raft").jsonBody(body)).requireOk();
+    }
+
+    private JsonNode get(String path) throws IOException {
+        return transport.send(ServerCall.get(path)).jsonIfOk();
+    }
+}

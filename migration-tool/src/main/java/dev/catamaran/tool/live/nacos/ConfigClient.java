@@ -1,0 +1,318 @@
+package dev.catamaran.tool.live.nacos;
+
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.model.config.Beta;
+import dev.catamaran.tool.model.config.Config;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.Release;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The configs of a Nacos server from 1.1 to 3.x. Reads come from the server's database, not from
+ * its cache. May be used by several threads.
+ */
+public final class ConfigClient {
+
+    static final String V1 = "/v1/cs/configs";
+    private static final String V3 = "/v3/admin/cs/config";
+
+    /** The {@code code} of a 3.x answer about a config or beta that does not exist. */
+    private static final int V3_NOT_FOUND = 20004;
+
+    private static final int MAX_LISTINGS = 3;
+
+    /** The server refuses a namespace id, group or data id. */
+    public static final class IllegalKeyException extends IOException {
+        IllegalKeyException(String answer) {
+            super(answer);
+        }
+    }
+
+    private final LiveServer server;
+    private final ServerKind kind;
+    private final boolean isV3;
+    private final String author;
+
+    /** The caller keeps the server and closes it. */
+    public ConfigClient(LiveServer server, ServerKind kind) {
+        this(server, kind, "");
+    }
+
+    private ConfigClient(LiveServer server, ServerKind kind, String author) {
+        this.author = author;
+        this.server = server;
+        this.kind = kind;
+        this.isV3 = kind.isV3();
+    }
+
+    /** The same client, whose writes name this author. Older servers store the login instead. */
+    public ConfigClient writingAs(String name) {
+        return new ConfigClient(server, kind, name);
+    }
+
+    /** Who wrote the config last; empty if it is absent or nobody is named. */
+    public String lastAuthor(ConfigKey key) throws IOException {
+        JsonNode json = server.call(detail(key)).anyJson();
+        // despite its name, an update sets this field too
+        return text(isV3 ? json.path("data") : json, "createUser");
+    }
+
+    public ServerKind kind() {
+        return kind;
+    }
+
+    public LiveServer server() {
+        return server;
+    }
+
+    public boolean isV3() {
+        return isV3;
+    }
+
+    /** The server's namespaces. */
+    public Namespaces namespaces() {
+        return new Namespaces(server, kind);
+    }
+
+    /**
+     * The MD5 of each config of a namespace; empty names the default namespace.
+     *
+     * @throws IOException if configs come and go so fast that no listing agrees with its count
+     */
+    public Map<ConfigKey, String> list(String namespace) throws IOException {
+        for (int attempt = 0; attempt < MAX_LISTINGS; attempt++) {
+            Map<ConfigKey, String> found = new HashMap<>();
+            ConfigPages pages = new ConfigPages(this, "accurate", namespaceId(namespace));
+            while (pages.hasNext()) {
+                pages.next().forEach(row -> found.put(row.key(), row.md5()));
+            }
+            if (pages.isSteady() && found.size() == pages.total()) {
+                return found;
+            }
+        }
+        throw new IOException(
+                "the configs of %s changed during each of %d listings. Try again"
+                        .formatted(server.address(), MAX_LISTINGS));
+    }
+
+    /** The ids of the namespaces that hold configs, whether or not they are declared. */
+    public Set<String> namespacesInUse() throws IOException {
+        Set<String> ids = new HashSet<>();
+        ConfigPages pages = pagesOfAllNamespaces();
+        while (pages.hasNext()) {
+            pages.next().forEach(row -> ids.add(row.key().namespace()));
+        }
+        return ids;
+    }
+
+    /** Pages through all namespaces, also those that were deleted and still hold configs. */
+    public ConfigPages pagesOfAllNamespaces() {
+        return new ConfigPages(this, "blur", "*");
+    }
+
+    /** The config with all its fields; encrypted content comes decrypted. */
+    public Optional<Config> read(ConfigKey key) throws IOException {
+        ServerReply reply = server.call(detail(key));
+        if (isV3 ? isNotFound(reply) : reply.isOk() && reply.text().isBlank()) {
+            return Optional.empty();
+        }
+        requireRoute(reply);
+        requireLegalKey(reply);
+        JsonNode json = isV3 ? reply.data() : reply.json();
+        if (!json.path("content").isString()) {
+            throw new IOException("the answer for config " + key + " has no content");
+        }
+        Config.Details details =
+                new Config.Details(text(json, "use"), text(json, "effect"), text(json, "schema"));
+        return Optional.of(
+                new Config(
+                        key,
+                        text(json, "content"),
+                        text(json, "type"),
+                        text(json, "desc"),
+                        text(json, "configTags"),
+                        text(json, "appName"),
+                        isV3 ? null : details));
+    }
+
+    private ServerCall detail(ConfigKey key) {
+        return isV3 ? call("GET", "", key) : call("GET", "", key).with("show", "all");
+    }
+
+    /** The config's beta release. */
+    public Optional<Beta> readBeta(ConfigKey key) throws IOException {
+        ServerReply reply = server.call(betaCall("GET", key));
+        if (isV3 && isNotFound(reply)) {
+            return Optional.empty();
+        }
+        requireLegalKey(reply);
+        // 1.x and 2.x report a failed query with status 200
+        if (!isV3 && reply.json().path("code").asInt(-1) != 200) {
+            throw reply.unexpected();
+        }
+        JsonNode json = isV3 ? reply.data() : reply.json().path("data");
+        if (!json.isObject()) {
+            return Optional.empty();
+        }
+        String ips = isV3 ? betaIps(text(json, "grayRule")) : text(json, "betaIps");
+        return Optional.of(new Beta(key, text(json, "content"), ips, text(json, "appName")));
+    }
+
+    /** The addresses in a beta's {@code gray_rule}. */
+    private static String betaIps(String grayRule) {
+        return text(JsonMapper.shared().readTree(grayRule), "expr");
+    }
+
+    /** Creates or replaces a config or beta, with all its fields. */
+    public void publish(Release release) throws IOException {
+        requireTrue(server.call(publication(release)));
+    }
+
+    /**
+     * Publishes unless the server holds a content with another MD5; an absent config is created.
+     * Servers before 2.3 ignore the condition: see {@link #hasConditionalPublish}.
+     *
+     * @return false if the server holds another content, and kept it
+     */
+    public boolean publishIf(Config config, String expectedMd5) throws IOException {
+        ServerReply reply = server.call(publication(config).header("casMd5", expectedMd5));
+        if (!reply.isTrue() && reply.says(Condition.CONTENT_CHANGED)) {
+            return false;
+        }
+        requireTrue(reply);
+        return true;
+    }
+
+    public boolean hasConditionalPublish() {
+        return kind.isAtLeast(2, 3);
+    }
+
+    ServerCall publication(Release release) {
+        Form form = form(release);
+        ServerCall call = form.postTo(isV3 ? V3 : V1);
+        return release instanceof Beta beta ? call.header("betaIps", beta.ips()) : call;
+    }
+
+    Form form(Release release) {
+        Form form =
+                new Form().with("content", release.content()).with("appName", release.appName());
+        parameters(release.key()).forEach(form::with);
+        if (!author.isEmpty()) {
+            form.with(isV3 ? "srcUser" : "src_user", author);
+        }
+        if (release instanceof Config config) {
+            // tags are sent even if empty: an omitted field would keep the old ones
+            form.with("type", config.type())
+                    .with("desc", config.description())
+                    .with(isV3 ? "configTags" : "config_tags", config.tags());
+            Config.Details details = config.details();
+            if (details != null && !details.equals(Config.Details.NONE)) {
+                form.with("use", details.use())
+                        .with("effect", details.effect())
+                        .with("schema", details.schema());
+            }
+        }
+        return form;
+    }
+
+    /** Deletes a config; an absent one is no error. Its beta stays. */
+    public void delete(ConfigKey key) throws IOException {
+        requireTrue(server.call(call("DELETE", "", key)));
+    }
+
+    /** Ends a beta release. */
+    public void stopBeta(ConfigKey key) throws IOException {
+        requireTrue(server.call(betaCall("DELETE", key)));
+    }
+
+    /**
+     * Whether the server's history, which it keeps for 30 days by default, has a delete of the
+     * config.
+     */
+    public boolean wasDeleted(ConfigKey key) throws IOException {
+        ServerCall call =
+                isV3
+                        ? ServerCall.of("GET", "/v3/admin/cs/history/list")
+                        : ServerCall.of("GET", "/v1/cs/history").with("search", "accurate");
+        ServerReply reply = server.call(named(call, key).page(1, 100));
+        // from 2.5 on, betas are in the history too
+        return (isV3 ? reply.data() : reply.json())
+                .path("pageItems")
+                .valueStream()
+                .anyMatch(
+                        entry ->
+                                text(entry, "opType").startsWith("D")
+                                        && !text(entry, "publishType").equals("gray"));
+    }
+
+    /** A search in a namespace, which may hold {@code *} if {@code search} is {@code blur}. */
+    ServerCall search(String search, String namespaceId) {
+        return ServerCall.of("GET", isV3 ? V3 + "/list" : V1)
+                .with("search", search)
+                .with(isV3 ? "namespaceId" : "tenant", namespaceId)
+                .with(isV3 ? "groupName" : "group", "")
+                .with("dataId", "");
+    }
+
+    private ServerCall betaCall(String method, ConfigKey key) {
+        return isV3 ? call(method, "/beta", key) : call(method, "", key).with("beta", "true");
+    }
+
+    private ServerCall call(String method, String below, ConfigKey key) {
+        return named(ServerCall.of(method, (isV3 ? V3 : V1) + below), key);
+    }
+
+    private ServerCall named(ServerCall call, ConfigKey key) {
+        parameters(key).forEach(call::with);
+        return call;
+    }
+
+    private Map<String, String> parameters(ConfigKey key) {
+        String namespace = namespaceId(key.namespace());
+        return isV3
+                ? Map.of("namespaceId", namespace, "groupName", key.group(), "dataId", key.dataId())
+                : Map.of("tenant", namespace, "group", key.group(), "dataId", key.dataId());
+    }
+
+    public String namespaceId(String namespace) {
+        return isV3 && namespace.isEmpty() ? ConfigKey.PUBLIC : namespace;
+    }
+
+    private static boolean isNotFound(ServerReply reply) {
+        return !reply.isOk() && reply.code() == V3_NOT_FOUND;
+    }
+
+    private static void requireLegalKey(ServerReply reply) throws IllegalKeyException {
+        if (reply.status() == 400 || (!reply.isOk() && reply.text().contains("invalid "))) {
+            throw new IllegalKeyException(reply.shown());
+        }
+    }
+
+    void requireRoute(ServerReply reply) throws RefusedException {
+        if (reply.isNoRoute()) {
+            throw new RefusedException(
+                    ("%s serves no configs (%s answered %d). Name a server that does not run with"
+                                    + " nacos.functionMode=naming, or leave configs out")
+                            .formatted(server.address(), reply.call(), reply.status()));
+        }
+    }
+
+    private void requireTrue(ServerReply reply) throws IOException {
+        if (!reply.isTrue()) {
+            requireRoute(reply);
+            throw reply.unexpected();
+        }
+    }
+
+    static String text(JsonNode json, String field) {
+        JsonNode value = json.path(field);
+        return value.isString() ? value.stringValue() : "";
+    }
+}

@@ -1,0 +1,199 @@
+package dev.catamaran.tool.live.nacos;
+
+import static dev.catamaran.tool.live.nacos.CatalogJson.JSON;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.CatalogJson.Host;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Lists, registers, renews and removes instances as an application does over HTTP. All parameters
+ * travel in the URL, as those of the Nacos client do: later 1.4 releases ignore a form body here.
+ */
+public record Instances(Transport transport, ServerKind kind) {
+
+    private static final int V1_UNKNOWN_INSTANCE = 20404;
+    private static final int V1_BEAT_OK = 10200;
+    private static final int V3_UNKNOWN_INSTANCE = 21003;
+
+    private record Beat(
+            String serviceName,
+            String ip,
+            int port,
+            String cluster,
+            double weight,
+            Map<String, String> metadata) {}
+
+    private record Address(String ip, int port, String clusterName) {}
+
+    /** For a server of 1.2 to 2.x. */
+    public Instances(Transport transport) {
+        this(transport, ServerKind.ANY_WITH_V1);
+    }
+
+    /** The instances that a client of 1.x would get. */
+    public List<InstanceRecord> list(ServiceKey service) throws IOException {
+        ServerReply reply = transport.send(listing(service));
+        if (reply.says(Condition.NOT_SERVED)) {
+            return List.of();
+        }
+        List<InstanceRecord> instances = new ArrayList<>();
+        List<Host> hosts = CatalogJson.parse(reply, CatalogJson.SERVED).hosts();
+        for (Host host : requireNonNullElse(hosts, List.<Host>of())) {
+            String ip = CatalogJson.required(host.ip(), reply);
+            String cluster = requireNonNullElse(host.clusterName(), "");
+            InstanceKey key = new InstanceKey(service, ip, host.port(), cluster);
+            instances.add(host.toRecord(key, requireNonNullElse(host.ephemeral(), true)));
+        }
+        return instances;
+    }
+
+    /** An instance with the default cluster and weight. */
+    public static InstanceRecord plain(
+            ServiceKey service,
+            String ip,
+            int port,
+            boolean ephemeral,
+            Map<String, String> metadata) {
+        InstanceKey key = new InstanceKey(service, ip, port, "");
+        return new InstanceRecord(
+                key, 1, true, true, ephemeral, new TreeMap<>(metadata), "", LegacyExtras.NONE);
+    }
+
+    /** The request of {@link #list}, for a caller that judges the answer itself. */
+    public ServerCall listing(ServiceKey service) {
+        return ServerCall.get("/v1/ns/instance/list").grouped(service);
+    }
+
+    /** The request of {@link #register}. */
+    public ServerCall registration(InstanceRecord instance) {
+        return withFields("POST", clientPath(), instance, instance.enabled())
+                .inQuery("healthy", Boolean.toString(instance.healthy()));
+    }
+
+    /** The request of {@link #deregister}. */
+    public ServerCall removal(InstanceRecord instance) {
+        return call("DELETE", clientPath(), instance);
+    }
+
+    public void register(InstanceRecord instance) throws IOException {
+        send(registration(instance));
+    }
+
+    public void deregister(InstanceRecord instance) throws IOException {
+        send(removal(instance));
+    }
+
+    /** Takes an instance offline as an operator would, with this weight and metadata. */
+    public void disable(InstanceRecord instance) throws IOException {
+        send(withFields("PUT", adminPath(), instance, false));
+    }
+
+    /** Asks a server of 1.x or 2.x to remove a service, which it refuses unless that is empty. */
+    public void removeIfEmpty(ServiceKey service) throws IOException {
+        transport.send(ServerCall.of("DELETE", Interface.V1.service()).grouped(service));
+    }
+
+    /**
+     * Sends a heartbeat.
+     *
+     * @return false if the server no longer has the instance
+     */
+    public boolean renew(InstanceRecord instance) throws IOException {
+        ServerCall call =
+                kind.isV3()
+                        ? call("POST", clientPath(), instance).inQuery("heartBeat", "true")
+                        : call("PUT", clientPath() + "/beat", instance);
+        // a light heartbeat never creates an instance, but 1.1 knows only the full one
+        boolean full = kind.generation() == Generation.V1X && !kind.isAtLeast(1, 2);
+        if (full) {
+            InstanceKey key = instance.key();
+            Beat beat =
+                    new Beat(
+                            key.service().grouped(),
+                            key.ip(),
+                            key.port(),
+                            key.cluster(),
+                            instance.weight(),
+                            instance.metadata());
+            call.inQuery("beat", JSON.writeValueAsString(beat));
+        }
+        ServerReply reply = transport.send(call);
+        int code = reply.code();
+        if (code == V1_UNKNOWN_INSTANCE || code == V3_UNKNOWN_INSTANCE) {
+            return false;
+        }
+        if (!reply.isOk() || !(full || code == (kind.isV3() ? 0 : V1_BEAT_OK))) {
+            throw BadReplyException.of(reply);
+        }
+        return true;
+    }
+
+    /** Removes metadata keys from an operator's edit, which Nacos 2.x and 3.x store by address. */
+    public void removeFromEdit(InstanceRecord instance, Collection<String> keys)
+            throws IOException {
+        if (!kind.keepsOverrides()) {
+            return;
+        }
+        InstanceKey key = instance.key();
+        Map<String, String> metadata = new TreeMap<>();
+        keys.forEach(name -> metadata.put(name, ""));
+        Address address = new Address(key.ip(), key.port(), key.cluster());
+        ServerReply reply =
+                transport.send(
+                        call("DELETE", adminPath() + "/metadata/batch", instance)
+                                .inQuery(
+                                        "consistencyType",
+                                        instance.ephemeral() ? "ephemeral" : "persist")
+                                .inQuery("instances", JSON.writeValueAsString(List.of(address)))
+                                .inQuery("metadata", JSON.writeValueAsString(metadata)));
+        if (!reply.isOk()) {
+            throw BadReplyException.of(reply);
+        }
+    }
+
+    private ServerCall withFields(
+            String method, String path, InstanceRecord instance, boolean enabled) {
+        return call(method, path, instance)
+                .inQuery("weight", Double.toString(instance.weight()))
+                .inQuery("enabled", Boolean.toString(enabled))
+                .inQuery("metadata", JSON.writeValueAsString(instance.metadata()));
+    }
+
+    private ServerCall call(String method, String path, InstanceRecord instance) {
+        InstanceKey key = instance.key();
+        ServiceKey service = key.service();
+        return ServerCall.of(method, path)
+                .inQuery("namespaceId", service.namespace())
+                .inQuery("groupName", service.group())
+                .inQuery("serviceName", kind.isV3() ? service.name() : service.grouped())
+                .inQuery("clusterName", key.cluster())
+                .inQuery("ip", key.ip())
+                .inQuery("port", Integer.toString(key.port()))
+                .inQuery("ephemeral", Boolean.toString(instance.ephemeral()));
+    }
+
+    private String clientPath() {
+        return kind.isV3() ? "/v3/client/ns/instance" : adminPath();
+    }
+
+    private String adminPath() {
+        return Interface.of(kind).instance();
+    }
+
+    private void send(ServerCall call) throws IOException {
+        ServerReply reply = transport.send(call);
+        if (!reply.isDone()) {
+            throw BadReplyException.of(reply);
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package dev.catamaran.tool.live.nacos;
+
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a server of 1.x or 2.x says about itself. Unless a method says otherwise, a bad answer reads
+ * as one that tells nothing; a caller that needs the reason passes a transport that throws it.
+ */
+public record ServerApi(Transport transport) {
+
+    static final String STATE = "/v1/console/server/state";
+    static final String STATE_V3 = "/v3/admin/core/state";
+    static final String METRICS = "/v1/ns/operator/metrics";
+    static final String UPGRADE_METRICS = "/v1/ns/upgrade/ops/metrics";
+    static final String SWITCHES = "/v1/ns/operator/switches";
+    private static final String READINESS = "/v1/console/health/readiness";
+
+    private static final int MAX_NAMES = 1_000;
+
+    /**
+     * How a server runs.
+     *
+     * @param version empty if it tells none
+     * @param database such as {@code mysql}, or blank if none is set; older servers do not tell
+     */
+    public record State(String version, boolean standalone, Optional<String> database) {}
+
+    /**
+     * The upgrade metrics of Nacos 2.0.2 to 2.1.2.
+     *
+     * @param tasks copies that wait
+     * @param onlyV1 services that only the 1.x model has, {@code namespace##group@@name}
+     * @param onlyV2 services that only the 2.x model has
+     */
+    public record Upgrade(
+            boolean upgraded,
+            boolean doubleWrite,
+            long tasks,
+            long servicesV1,
+            long servicesV2,
+            long instancesV1,
+            long instancesV2,
+            List<String> onlyV1,
+            List<String> onlyV2) {}
+
+    public State state() throws IOException {
+        JsonNode json = get(STATE).jsonIfOk();
+        // the mode's field was renamed in 2.3
+        boolean standalone =
+                Stream.of("standalone_mode", "startup_mode")
+                        .anyMatch(field -> json.path(field).asString("").equals("standalone"));
+        return new State(
+                json.path("version").asString(""),
+                standalone,
+                json.optional("datasource_platform").map(value -> value.asString("")));
+    }
+
+    /** The status of its naming module, such as {@code UP} or {@code STARTING}. */
+    public String namingStatus() throws IOException {
+        return get(METRICS).jsonIfOk().path("status").asString("");
+    }
+
+    public boolean isReady() throws IOException {
+        return get(READINESS).isOk();
+    }
+
+    /** Why it is not ready, in its own words; empty unless it says so. */
+    public Optional<String> whyNotReady() throws IOException {
+        ServerReply ready = get(READINESS);
+        if (ready.status() == 500 || ready.status() == 503) {
+            return Optional.of(ready.shown());
+        }
+        ServerReply metrics = get(METRICS);
+        if (metrics.status() == 503) {
+            // a server that is not UP refuses every call of its naming API, this one too
+            return Optional.of(metrics.shown());
+        }
+        return Optional.of(metrics.jsonIfOk().path("status").asString(""))
+                .filter(status -> !status.isEmpty() && !status.equals("UP"))
+                .map(status -> "its status is " + status);
+    }
+
+    /** Fails unless its config module is healthy. */
+    public void requireConfigsHealthy() throws IOException {
+        get("/v1/cs/health").requireOk();
+    }
+
+    /** Its clock, to the second. */
+    public Optional<Instant> clock() throws IOException {
+        try {
+            return get(METRICS)
+                    .header("Date")
+                    .map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
+        } catch (DateTimeException noDate) {
+            return Optional.empty();
+        }
+    }
+
+    /** How many services it has in all namespaces. */
+    public OptionalLong serviceCount() throws IOException {
+        return count("serviceCount");
+    }
+
+    public OptionalLong instanceCount() throws IOException {
+        return count("instanceCount");
+    }
+
+    /** From 2.0.4 on, a server tells its counts only when asked so. */
+    private OptionalLong count(String field) throws IOException {
+        ServerCall call = ServerCall.get(METRICS).with("onlyStatus", "false");
+        return transport.send(call).jsonIfOk().path(field).longValueOpt();
+    }
+
+    public Optional<Upgrade> upgrade() throws IOException {
+        JsonNode json =
+                transport.send(ServerCall.get(UPGRADE_METRICS).with("json", "true")).jsonIfOk();
+        if (!json.has("upgraded")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Upgrade(
+                        json.path("upgraded").asBoolean(false),
+                        json.path("isDoubleWriteEnabled").asBoolean(true),
+                        json.path("doubleWriteDelayTaskCount").asLong(0),
+                        json.path("serviceCountV1").asLong(0),
+                        json.path("serviceCountV2").asLong(0),
+                        json.path("instanceCountV1").asLong(0),
+                        json.path("instanceCountV2").asLong(0),
+                        names(json.path("service.V1.not.in.V2")),
+                        names(json.path("service.V2.not.in.V1"))));
+    }
+
+    private static List<String> names(JsonNode lines) {
+        return lines.asString("").lines().filter(line -> !line.isBlank()).limit(MAX_NAMES).toList();
+    }
+
+    /** What the client of each gRPC connection calls itself; other servers are left out. */
+    public List<String> connectedClients() throws IOException {
+        return get("/v2/core/loader/current")
+                .jsonIfOk()
+                .valueStream()
+                .map(connection -> connection.path("metaInfo"))
+                .filter(JsonNode::isObject)
+                .filter(who -> !who.at("/labels/source").asString("").equals("cluster"))
+                .map(who -> who.path("version").asString(""))
+                .filter(version -> !version.startsWith("Nacos-Server"))
+                .toList();
+    }
+
+    /** The naming switches that have a plain value. Fails on a bad answer. */
+    public Map<String, String> switches() throws IOException {
+        Map<String, String> switches = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> one : get(SWITCHES).json().properties()) {
+            if (one.getValue().isValueNode() && !one.getValue().isNull()) {
+                switches.put(one.getKey(), one.getValue().asString());
+            }
+        }
+        return switches;
+    }
+
+    /** Whether it checks the health of instances, and lets them expire. Fails on a bad answer. */
+    public boolean checksHealth() throws IOException {
+        return !"false".equals(switches().get("healthCheckEnabled"));
+    }
+
+    /** Switches health checks in this server's memory only. Fails on a bad answer. */
+    public void setHealthChecks(boolean on) throws IOException {
+        transport.send(checkSwitch(on).inQuery("debug", "true")).requireOk();
+    }
+
+    /** Stores the switch for health checks for the whole cluster. Fails on a bad answer. */
+    public void storeHealthChecks(boolean on) throws IOException {
+        transport.send(checkSwitch(on)).requireOk();
+    }
+
+    private static ServerCall checkSwitch(boolean on) {
+        return ServerCall.of("PUT", SWITCHES)
+                .inQuery("entry", "check")
+                .inQuery("value", Boolean.toString(on));
+    }
+
+    /** The answer of its route for Prometheus, which is off by default. */
+    public ServerReply prometheus() throws IOException {
+        return get("/actuator/prometheus");
+    }
+
+    private ServerReply get(String path) throws IOException {
+        return transport.send(ServerCall.get(path));
+    }
+}
