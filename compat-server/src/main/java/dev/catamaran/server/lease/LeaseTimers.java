@@ -148,8 +148,10 @@ final class LeaseTimers {
             if (lease.voucher != null && !conditions.nacosOwns().test(lease.slot.key)) {
                 lease.voucher = null;
             }
+            // the switch stops expiry, but not a removal that the owner has reported
+            boolean switchedOff = !conditions.checksEnabled() && !lease.isOmitted();
             // a client beats at any server, so the silent one may be hearing it
-            return !conditions.checksEnabled() || (recent && (anySilent || lease.voucher != null));
+            return switchedOff || (recent && (anySilent || lease.voucher != null));
         }
         if (lease.member.isEmpty()) {
             boolean vouched =

@@ -141,6 +141,21 @@ class LeaseTableTest {
     }
 
     @Test
+    void aDoubtedRemovalTakesEffectWhileChecksAreOff() {
+        checksEnabled = false;
+        nacosOwns = true;
+        table.reports().service(NACOS, ORDERS, List.of(plain(80)), true);
+        pass(1_000);
+
+        table.reports().service(NACOS, ORDERS, List.of(), true);
+
+        pass(14_000);
+        assertThat(state()).isEqualTo("healthy");
+        pass(1_000);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
     void anOverrideOutlastsARepeatedRegistrationButNotANewDeclaration() {
         table.register(instance(KEY, 1, true, Map.of("zone", "a", "old", "x")));
         table.edit(instance(KEY, 5, false, Map.of("zone", "b")));
