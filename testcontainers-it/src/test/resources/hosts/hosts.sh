@@ -262,16 +262,16 @@ up() {
         wait_for 600 "Nacos on host $n" \
             run curl --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
     done
-    # A new 1.4 cluster is still starting for half a minute. It changes its raft, and a late server
-    # misses writes. Then each server loads another's instances, with their old heartbeat times.
+    # A new cluster is still starting for half a minute. Each server loads another's instances, with
+    # their old heartbeat times. And 1.4 changes its raft, while a late server misses writes.
     local home
     for n in $HOSTS; do
         home=$dir/host$n/root/opt/nacos
-        [ -e "$home/conf/1.4.0-ipv6_support-update.sql" ] || continue
-        wait_for 120 "Nacos on host $n to leave the old raft" \
-            grep -q 'close old raft' "$home/logs/naming-raft.log"
         wait_for 120 "Nacos on host $n to load the others' instances" \
-            grep -q 'load snapshot data success' "$home/logs/protocol-distro.log"
+            grep -qE 'load (snapshot )?data success' "$home"/logs/*-distro.log
+        [ ! -e "$home/conf/1.4.0-ipv6_support-update.sql" ] ||
+            wait_for 120 "Nacos on host $n to leave the old raft" \
+                grep -q 'close old raft' "$home/logs/naming-raft.log"
     done
     echo "Nacos is up at $NET.11:8848, $NET.12:8848 and $NET.13:8848; ssh -F $dir/ssh_config"
 }
