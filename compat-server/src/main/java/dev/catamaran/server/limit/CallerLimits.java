@@ -3,6 +3,7 @@ package dev.catamaran.server.limit;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Divides the heap and the open files of a process among the things that callers make it hold. */
@@ -12,16 +13,20 @@ public final class CallerLimits {
             new CallerLimits(Runtime.getRuntime().maxMemory(), fileLimit(), Duration.ofSeconds(5));
 
     /** The heap of an HTTP connection between its requests. */
-    public static final int HTTP_CONNECTION_BYTES = 5_500;
+    private static final int HTTP_CONNECTION_BYTES = 5_500;
 
     /** The heap of Tomcat's buffers for a request that is being answered. */
     public static final int HTTP_CALL_BYTES = 100_000;
+
+    /** As a JSON tree, the three bytes of an empty object and its comma take eighty. */
+    private static final long PARSED_BYTES_PER_BYTE = 32;
 
     private final long heap;
     private final long files;
     private final Duration arrivalTimeout;
     private final RequestMemoryLimiter inFlight;
     private final RequestMemoryLimiter openCalls;
+    private final Semaphore parsingKb;
     private final AtomicInteger sockets = new AtomicInteger();
 
     /**
@@ -37,6 +42,7 @@ public final class CallerLimits {
         this.arrivalTimeout = arrivalTimeout;
         this.inFlight = new RequestMemoryLimiter(heap / 5);
         this.openCalls = new RequestMemoryLimiter(heap / 5);
+        this.parsingKb = new Semaphore(parsingKb(heap), true);
     }
 
     private static long fileLimit() {
@@ -60,6 +66,22 @@ public final class CallerLimits {
         return openCalls;
     }
 
+    /**
+     * Waits until there is room for what parsers can make of a long request. Only threads that are
+     * at work hold this room, so the wait is short.
+     *
+     * @return gives the room back
+     */
+    public Runnable awaitRoomToParse(int requestBytes) {
+        int kb = parsingKb(requestBytes * PARSED_BYTES_PER_BYTE);
+        parsingKb.acquireUninterruptibly(kb);
+        return () -> parsingKb.release(kb);
+    }
+
+    private int parsingKb(long bytes) {
+        return (int) (Math.min(bytes, heap / 8) >> 10);
+    }
+
     /** The heap for relayed calls other than long polls; less than {@link #openCalls} allows. */
     public long relayedCallBytes() {
         return heap / 7;
@@ -67,7 +89,7 @@ public final class CallerLimits {
 
     /** The heap for long polls, with both of their connections. */
     public long longPollBytes() {
-        return heap / 2;
+        return heap / 20 * 11;
     }
 
     /** More than {@link #longPollBytes} has room for, so that other calls still get in. */

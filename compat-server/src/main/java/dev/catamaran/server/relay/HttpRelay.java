@@ -33,8 +33,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
     /** Above the 10 MB that Nacos takes as a configuration or an upload. */
     static final int MAX_BODY_BYTES = 16 << 20;
 
-    /** The heap of a call's connection to its upstream, and of the call's own objects. */
-    private static final int UPSTREAM_BYTES = 7_000;
+    /** The measured heap of a long poll without its request: two connections and the call. */
+    private static final int POLL_BYTES = 12_500;
 
     /** Threads that copy answers; a call that waits for its answer has none. */
     private static final int WRITERS = 32;
@@ -159,8 +159,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
         // polls have their own share, so that reads and writes go on when it is used up
         boolean poll = kind == RelayRoutes.Kind.LONG_POLL;
         Semaphore freeKb = poll ? freePollKb : freeCallKb;
-        int callerBytes = poll ? CallerLimits.HTTP_CONNECTION_BYTES : CallerLimits.HTTP_CALL_BYTES;
-        int kb = (callerBytes + UPSTREAM_BYTES + relayed.heapBytes() + 512) >> 10;
+        int callBytes = POLL_BYTES + (poll ? 0 : CallerLimits.HTTP_CALL_BYTES);
+        int kb = (callBytes + relayed.heapBytes() + 512) >> 10;
         if (!freeKb.tryAcquire(kb)) {
             throw notNow(
                     (poll ? "long polls" : "relayed calls")

@@ -45,8 +45,24 @@ record RelayedRequest(String method, String path, String query, List<Header> hea
 
     private static final Set<String> SET_BY_CLIENT = Set.of("host", "content-length", "expect");
 
+    /** The fields that say what a write changes. */
+    private static final Set<String> KEY_FIELDS =
+            Set.of(
+                    "dataId",
+                    "group",
+                    "tenant",
+                    "namespaceId",
+                    "tag",
+                    "beta",
+                    "import",
+                    "clone",
+                    "delType");
+
+    /** Longer than any key that Nacos takes, even if each of its bytes is escaped. */
+    private static final int FIELD_BYTES = 4 << 10;
+
     private static final int HEADER_BYTES = 100;
-    private static final int HEAD_COPIES = 6;
+    private static final int LONG_HEAD_COPIES = 6;
 
     static RelayedRequest of(HttpServletRequest request, String path, byte[] body) {
         List<Header> headers = new ArrayList<>();
@@ -91,9 +107,14 @@ record RelayedRequest(String method, String path, String query, List<Header> hea
         return length;
     }
 
-    /** The heap that this request takes while it is open. The HTTP client copies the head. */
+    /** The heap that this request takes while it is open. The HTTP client copies a long head. */
     int heapBytes() {
-        return body.length + HEADER_BYTES * headers.size() + HEAD_COPIES * headLength();
+        int copies = hasLongHead() ? LONG_HEAD_COPIES : 2;
+        return body.length + HEADER_BYTES * headers.size() + copies * headLength();
+    }
+
+    private boolean hasLongHead() {
+        return headLength() > 2 * UpstreamClient.BUFFER_BYTES;
     }
 
     AsyncRequestProducer to(Upstream server) {
@@ -102,7 +123,7 @@ record RelayedRequest(String method, String path, String query, List<Header> hea
                 new BasicHttpRequest(
                         method, UpstreamClient.host(server), target.isEmpty() ? "/" : target);
         headers.forEach(request::addHeader);
-        if (headLength() > 2 * UpstreamClient.BUFFER_BYTES) {
+        if (hasLongHead()) {
             // a pooled connection would keep its grown buffers, which no later call accounts for
             request.addHeader("Connection", "close");
         }
@@ -110,13 +131,34 @@ record RelayedRequest(String method, String path, String query, List<Header> hea
                 request, body.length == 0 ? null : new BasicAsyncEntityProducer(body, null));
     }
 
+    /** Reads a form field by field: a list of all its fields can be forty times as large as it. */
+    private static void readKeyFields(byte[] form, Map<String, String> values) {
+        int start = 0;
+        for (int end = 0; end <= form.length; end++) {
+            if (end == form.length || form[end] == '&') {
+                // the shortest name of a key field has three letters
+                if (end - start >= 3) {
+                    String field =
+                            new String(form, start, Math.min(end - start, FIELD_BYTES), UTF_8);
+                    for (NameValuePair pair : WWWFormCodec.parse(field, UTF_8)) {
+                        if (KEY_FIELDS.contains(pair.getName())) {
+                            values.putIfAbsent(
+                                    pair.getName(), requireNonNullElse(pair.getValue(), ""));
+                        }
+                    }
+                }
+                start = end + 1;
+            }
+        }
+    }
+
     /** The changes that this write makes; none if it does not show its keys, as an import. */
     List<ChangeNotice> changes(long nowMs) {
         boolean isForm = header("Content-Type").startsWith("application/x-www-form-urlencoded");
         Map<String, String> values = new HashMap<>();
-        for (NameValuePair pair :
-                WWWFormCodec.parse(query + "&" + (isForm ? new String(body, UTF_8) : ""), UTF_8)) {
-            values.putIfAbsent(pair.getName(), requireNonNullElse(pair.getValue(), ""));
+        readKeyFields(query.getBytes(UTF_8), values);
+        if (isForm) {
+            readKeyFields(body, values);
         }
         if (!values.containsKey("dataId")
                 || Stream.of("import", "clone", "delType").anyMatch(values::containsKey)) {

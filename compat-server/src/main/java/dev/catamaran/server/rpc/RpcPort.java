@@ -71,7 +71,7 @@ public final class RpcPort implements AutoCloseable {
     private static final Context.Key<Caller> CALLING = Context.key("caller");
 
     /** A longer request is handled in turn with other long ones, because its JSON tree is large. */
-    public static final int LARGE_BYTES = 64 << 10;
+    public static final int LARGE_BYTES = 32 << 10;
 
     /** The answer to a write is shorter, and is sent in any case: the write has happened. */
     private static final int SHORT_BYTES = 1_000;

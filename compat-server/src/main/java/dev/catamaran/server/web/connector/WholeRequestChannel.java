@@ -19,7 +19,6 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.message.BasicHeader;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
-import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,9 +31,6 @@ import org.slf4j.LoggerFactory;
 final class WholeRequestChannel extends NioChannel implements CallerConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(WholeRequestChannel.class);
-
-    /** Most of {@link CallerLimits#HTTP_CONNECTION_BYTES}. */
-    private static final int WRITE_BUFFER_BYTES = 4 << 10;
 
     private static final int IDLE_MS = 60_000;
 
@@ -59,7 +55,7 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
     private boolean closing;
 
     WholeRequestChannel(SocketChannel socket, CallerLimits limits) {
-        super(new SocketBufferHandler(0, WRITE_BUFFER_BYTES, false));
+        super(new SocketBuffers());
         this.limits = limits;
         this.socket = socket;
         this.source =
@@ -110,6 +106,10 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
 
     String source() {
         return source;
+    }
+
+    SocketBuffers buffers() {
+        return (SocketBuffers) getBufHandler();
     }
 
     SendQueue unsent() {
@@ -282,6 +282,7 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
             if (unpark() == null) {
                 return;
             }
+            buffers().restore();
             // as Tomcat does, so that a refused client connects anew
             closing |= status >= 500;
             send(status, headers, body);

@@ -29,6 +29,10 @@ final class WholeRequestEndpoint extends NioEndpoint {
     /** Only the acceptor's thread uses it. */
     private @Nullable SocketChannel accepted;
 
+    CallerLimits limits() {
+        return limits;
+    }
+
     void limits(CallerLimits given) {
         limits = given;
     }

@@ -9,6 +9,7 @@ import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tomcat's processor, fed by a {@link WholeRequestChannel}. It parses a long request in the array
@@ -36,6 +37,7 @@ final class WholeRequestProcessor extends Http11Processor {
     private boolean sawLongRequest;
 
     private boolean draining;
+    private @Nullable Runnable endParsing;
 
     WholeRequestProcessor(WholeRequestProtocol protocol) {
         super(protocol, protocol.getAdapter());
@@ -71,6 +73,7 @@ final class WholeRequestProcessor extends Http11Processor {
             input.setByteBuffer(buffer.clear().put(whole));
         } else {
             sawLongRequest = true;
+            endParsing = protocol.limits().awaitRoomToParse(length);
             input.setByteBuffer(whole.position(length));
         }
         request.setAttribute(CallerConnection.ATTRIBUTE, connection);
@@ -90,6 +93,10 @@ final class WholeRequestProcessor extends Http11Processor {
             state = turn(connection, channel, event);
             return state;
         } finally {
+            if (endParsing != null) {
+                endParsing.run();
+                endParsing = null;
+            }
             if (state == SocketState.LONG && isAsync()) {
                 channel.countOpenCall();
             } else {
@@ -133,6 +140,7 @@ final class WholeRequestProcessor extends Http11Processor {
             channel.closeAfterAnswer();
         }
         if (channel.isParked() && (state == SocketState.OPEN || hasRequest())) {
+            channel.buffers().shrink();
             // the relay ends every poll
             connection.setReadTimeout(-1);
             return SocketState.OPEN;

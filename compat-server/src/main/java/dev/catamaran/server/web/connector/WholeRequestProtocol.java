@@ -43,6 +43,10 @@ public final class WholeRequestProtocol extends Http11NioProtocol {
         getEndpoint().getSocketProperties().setAppWriteBufSize(1);
     }
 
+    CallerLimits limits() {
+        return ((WholeRequestEndpoint) getEndpoint()).limits();
+    }
+
     @Override
     protected Processor createProcessor() {
         WholeRequestProcessor kept = spare.get();
