@@ -10,6 +10,7 @@ import dev.catamaran.server.naming.Forms;
 import dev.catamaran.server.naming.InstanceListJson;
 import dev.catamaran.server.naming.ServiceSnapshot;
 import dev.catamaran.server.naming.ServiceSnapshot.Selection;
+import dev.catamaran.server.naming.UserAgent;
 import dev.catamaran.server.time.Steady;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,8 +41,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class UdpPush implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UdpPush.class);
 
-    private static final Pattern AGENTS =
-            Pattern.compile("Nacos-(Java-Client|Go-Client|CSharp-Client|C-Client|DNS).*");
     private static final int GZIP_FROM_BYTES = 1_024;
     private static final int MAX_DATAGRAM_BYTES = 65_507;
 
@@ -108,19 +106,18 @@ public final class UdpPush implements AutoCloseable {
     public boolean subscribe(
             ServiceSnapshot snapshot, String clusters, Subscriber caller, String claimedIp) {
         SwitchRecord now = switches.get();
+        UserAgent agent = new UserAgent(caller.agent());
         if (socket == null
                 || caller.port() <= 0
                 || caller.port() > 65_535
-                || !now.flag(SwitchField.PUSH_ENABLED)
-                || !AGENTS.matcher(caller.agent()).matches()) {
+                || !agent.takesUdpPush(now)) {
             return false;
         }
         String target =
                 networks.stream().anyMatch(network -> network.contains(claimedIp))
                         ? claimedIp
                         : caller.ip();
-        Selection selection =
-                new Selection(clusters, false, caller.agent().startsWith("Nacos-Java-Client"));
+        Selection selection = new Selection(clusters, false, agent.isJava());
         long until = push.nowMs() + now.whole(SwitchField.DEFAULT_PUSH_CACHE_MILLIS) + SLACK_MS;
         Armed renewed =
                 armed.compute(

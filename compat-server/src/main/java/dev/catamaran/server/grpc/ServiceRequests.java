@@ -32,10 +32,9 @@ final class ServiceRequests {
     Payload query(JsonNode request) {
         JsonFields fields = new JsonFields(request, "");
         Selection selection =
-                new Selection(
+                Selection.ofV2(
                         Params.bounded("cluster", fields.text("cluster")),
-                        fields.flag("healthyOnly", false),
-                        true);
+                        fields.flag("healthyOnly", false));
         return response(
                 "QueryServiceResponse",
                 Replies.ok(request),
@@ -48,7 +47,7 @@ final class ServiceRequests {
         JsonFields fields = new JsonFields(request, "");
         ServiceKey service = service(fields);
         Selection selection =
-                new Selection(Params.bounded("clusters", fields.text("clusters")), false, true);
+                Selection.ofV2(Params.bounded("clusters", fields.text("clusters")), false);
         boolean subscribe = fields.flag("subscribe", true);
         if (!subscribe) {
             from.unsubscribe(service, selection.clusters());

@@ -9,6 +9,7 @@ import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.server.lease.LeaseTimeouts;
 import java.net.URLDecoder;
 import java.util.List;
 import java.util.Map;
@@ -54,22 +55,26 @@ public final class Forms {
         return FieldJson.labels(labels);
     }
 
-    /** The entries of a JSON object; a value that is no text counts as its JSON. */
+    /**
+     * The entries of a JSON object. A value that is no text counts as its JSON, and null as no
+     * entry.
+     */
     public static SortedMap<String, String> readLabels(JsonNode node) {
         SortedMap<String, String> labels = new TreeMap<>();
-        node.properties()
-                .forEach(
-                        label ->
-                                labels.put(
-                                        label.getKey(),
-                                        label.getValue().isValueNode()
-                                                ? label.getValue().asString()
-                                                : label.getValue().toString()));
+        node.forEachEntry(
+                (key, value) -> {
+                    if (!value.isNull()) {
+                        labels.put(key, value.isValueNode() ? value.asString() : value.toString());
+                    }
+                });
         return labels;
     }
 
-    public static ObjectNode selector(Selector selector) {
-        return FieldJson.selector(selector);
+    public static ObjectNode selector(Selector selector, Generation generation) {
+        ObjectNode node = FieldJson.selector(selector);
+        return generation == Generation.V1
+                ? node
+                : node.put("contextType", selector instanceof Selector.Label ? "CMDB" : "NONE");
     }
 
     public static Selector readSelector(String text) {
@@ -180,6 +185,24 @@ public final class Forms {
         node.put("serviceName", serviceName);
         node.put("ephemeral", instance.ephemeral());
         return node;
+    }
+
+    /** A host as Nacos 2.x lists it, with the fields that follow from its metadata. */
+    static ObjectNode hostV2(InstanceRecord instance, boolean healthy) {
+        Map<String, String> metadata = instance.metadata();
+        return host(instance, healthy, instance.service().grouped())
+                .put(
+                        "instanceHeartBeatInterval",
+                        LeaseTimeouts.millis(metadata, LeaseTimeouts.INTERVAL_KEY, 5_000))
+                .put(
+                        "instanceHeartBeatTimeOut",
+                        LeaseTimeouts.millis(metadata, LeaseTimeouts.UNHEALTHY_KEY, 15_000))
+                .put(
+                        "ipDeleteTimeout",
+                        LeaseTimeouts.millis(metadata, LeaseTimeouts.EXPIRY_KEY, 30_000))
+                .put(
+                        "instanceIdGenerator",
+                        metadata.getOrDefault("preserved.instance.id.generator", "simple"));
     }
 
     /** An instance as the catalogue shows it, disabled ones too. */

@@ -181,14 +181,26 @@ public final class NamingService {
             throw BadRequest.notNow(
                     "this member is loading its ephemeral instances; ask another, or again");
         }
-        return forwarder
-                .beat(key)
-                .thenCompose(
+        // the Python SDK also beats for persistent instances, which have no lease
+        CompletableFuture<Boolean> found =
+                declared.filter(instance -> !instance.ephemeral()).isPresent()
+                        ? CompletableFuture.completedFuture(hasPersistent(key))
+                        : forwarder.beat(key);
+        return found.thenCompose(
                         known ->
                                 known || declared.isEmpty()
                                         ? CompletableFuture.completedFuture(known)
                                         : register(declared.get()).thenApply(DONE::equals))
                 .thenApply(known -> beatResult(key, known));
+    }
+
+    /** After the switch any cluster counts, as in {@link #inAnyCluster}. */
+    private boolean hasPersistent(InstanceKey key) {
+        return generation() == Generation.V1
+                ? find(key, false).isPresent()
+                : registry.table().entry(key.service()).stream()
+                        .flatMap(entry -> entry.instances().keySet().stream())
+                        .anyMatch(other -> other.address().equals(key.address()));
     }
 
     private BeatResult beatResult(InstanceKey key, boolean known) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
@@ -37,7 +38,11 @@ public final class Params {
     private final Optional<String> agent;
 
     public Params(HttpServletRequest request) {
-        this(request::getParameter, Optional.ofNullable(request.getHeader("User-Agent")));
+        this(
+                request::getParameter,
+                Optional.ofNullable(request.getHeader("User-Agent"))
+                        .filter(text -> !text.isEmpty())
+                        .or(() -> Optional.ofNullable(request.getHeader("Client-Version"))));
     }
 
     /**
@@ -197,6 +202,15 @@ public final class Params {
         return text.isEmpty() ? new TreeMap<>() : labels(text.get());
     }
 
+    /** The keys of {@link #metadata}, and those whose value is null. */
+    public Set<String> metadataKeys() {
+        Set<String> keys = new TreeSet<>(metadata().keySet());
+        find("metadata")
+                .filter(text -> text.startsWith("{"))
+                .ifPresent(text -> keys.addAll(Forms.object(text, "metadata").propertyNames()));
+        return keys;
+    }
+
     private static SortedMap<String, String> labels(String text) {
         SortedMap<String, String> labels = new TreeMap<>();
         if (text.startsWith("{")) {
@@ -220,10 +234,7 @@ public final class Params {
         return labels;
     }
 
-    /** Whether the caller is a Java client of 1.0 or later, which is given grouped names. */
-    public boolean javaClient() {
-        return agent.filter(name -> name.startsWith("Nacos-Java-Client:v"))
-                .filter(name -> !name.startsWith("Nacos-Java-Client:v0"))
-                .isPresent();
+    public UserAgent userAgent() {
+        return new UserAgent(agent());
     }
 }

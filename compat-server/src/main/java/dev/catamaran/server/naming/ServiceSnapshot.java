@@ -30,9 +30,22 @@ public final class ServiceSnapshot {
      * Which hosts a client wants.
      *
      * @param clusters names between commas; empty for all
-     * @param groupedNames whether hosts name their service with its group
+     * @param groupedNames whether hosts in the format of 1.x name their service with its group
+     * @param v2 whether hosts have the format of 2.x before the switch too
      */
-    public record Selection(String clusters, boolean healthyOnly, boolean groupedNames) {}
+    public record Selection(
+            String clusters, boolean healthyOnly, boolean groupedNames, boolean v2) {
+
+        /** A selection of the v1 HTTP API or of a UDP push. */
+        public Selection(String clusters, boolean healthyOnly, boolean groupedNames) {
+            this(clusters, healthyOnly, groupedNames, false);
+        }
+
+        /** A selection of gRPC or the v2 HTTP API, which only Nacos 2.x has. */
+        public static Selection ofV2(String clusters, boolean healthyOnly) {
+            return new Selection(clusters, healthyOnly, true, true);
+        }
+    }
 
     /**
      * The hosts of a selection.
@@ -82,18 +95,22 @@ public final class ServiceSnapshot {
         return hosts;
     }
 
+    /** Whether these clusters have an instance, enabled or not. */
+    public boolean hasInstancesIn(String clusters) {
+        return !inClusters(clusters).isEmpty();
+    }
+
     private Hosts encode(Selection selection) {
         List<InstanceRecord> instances = inClusters(selection.clusters());
         boolean protecting = protects(instances, selection.healthyOnly());
+        boolean v2 = selection.v2() || generation == Generation.V2;
+        String name = selection.groupedNames() ? key.grouped() : key.name();
         ArrayNode hosts = Forms.JSON.createArrayNode();
         for (InstanceRecord instance : instances) {
             boolean healthy = instance.healthy() || protecting;
             if (instance.enabled() && (healthy || !selection.healthyOnly())) {
                 hosts.add(
-                        Forms.host(
-                                instance,
-                                healthy,
-                                selection.groupedNames() ? key.grouped() : key.name()));
+                        v2 ? Forms.hostV2(instance, healthy) : Forms.host(instance, healthy, name));
             }
         }
         String json = hosts.toString();

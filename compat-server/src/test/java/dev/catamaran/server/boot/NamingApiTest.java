@@ -182,6 +182,34 @@ class NamingApiTest {
 
     @Test
     @Order(1)
+    void listsAsNacos1x() throws Exception {
+        ok("POST", "instance?namespaceId=agents&serviceName=a&ip=127.0.0.9&port=1");
+        ok("POST", "instance?serviceName=for-dns&ip=127.0.0.9&port=1");
+        int names = get(V1 + "api/allDomNames").path("count").asInt();
+        ok("POST", "instance?namespaceId=agents&serviceName=G@@a&ip=127.0.0.9&port=1");
+        String list = V1 + "instance/list?namespaceId=agents&serviceName=a";
+
+        assertThat(get(V1 + "api/allDomNames").path("count").asInt()).isEqualTo(names);
+        assertThat(get(list + "&env=test").path("env").asString()).isEqualTo("test");
+        assertThat(get(list + "&isCheck=true")).isEmpty();
+        assertThat(get(list + "&isCheck=true&clusters=none").has("hosts")).isTrue();
+        assertThat(
+                        member.send(
+                                "GET",
+                                list,
+                                "",
+                                "User-Agent",
+                                "",
+                                "Client-Version",
+                                "Nacos-Java-Client:v1.1.4"))
+                .contains("\"dom\":\"DEFAULT_GROUP@@a\"");
+        assertThat(member.send("GET", V1 + "api/allDomNames", "", "User-Agent", "Nacos-DNS:v1.0.1"))
+                .contains("\"doms\":[", "\"for-dns\"")
+                .doesNotContain("\"a\"");
+    }
+
+    @Test
+    @Order(1)
     void selectsServicesAndAnswersTheOldCalls() throws Exception {
         ok("POST", "service?namespaceId=lists&serviceName=a&groupName=G&metadata=team=x");
         ok("POST", "instance?namespaceId=lists&serviceName=b&ip=127.0.0.9&port=1&metadata=zone=y");
@@ -400,6 +428,19 @@ class NamingApiTest {
 
         ok("DELETE", instance);
         assertThat(addresses("python")).isEmpty();
+    }
+
+    @Test
+    @Order(5)
+    void listsAndAnswersHeartbeatsAsNacos2x() throws Exception {
+        String list = V1 + "instance/list?serviceName=unknown&isCheck=true";
+        String behindProxy = list + "&udpPort=9&clientIP=127.0.0.9";
+
+        assertThat(get(list).path("cacheMillis").asInt()).isEqualTo(10_000);
+        assertThat(member.send("GET", behindProxy, "", "User-Agent", "Nacos-Go-Client:v1.1.6"))
+                .contains("\"cacheMillis\":3000");
+        assertThat(call("PUT", V1 + "instance/beat?serviceName=unknown&ip=127.0.0.9&port=1"))
+                .contains("20404", "lightBeatEnabled");
     }
 
     @Test

@@ -37,6 +37,26 @@ class FormsTest {
                 .isEmpty();
     }
 
+    @Test
+    void aNullValueIsNoMetadataButNamesAKeyToRemove() {
+        Params params =
+                new Params(Map.of("metadata", "{\"a\":null,\"b\":1}")::get, Optional.empty());
+
+        assertThat(params.metadata()).isEqualTo(Map.of("b", "1"));
+        assertThat(params.metadataKeys()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aSelectorNamesItsContextAfterTheSwitch() {
+        Selector label = read("CONSUMER.label.a = PROVIDER.label.a");
+
+        assertThat(Forms.selector(label, Generation.V1).has("contextType")).isFalse();
+        assertThat(Forms.selector(label, Generation.V2).path("contextType").asString())
+                .isEqualTo("CMDB");
+        assertThat(Forms.selector(new Selector.None(), Generation.V2))
+                .hasToString("{\"type\":\"none\",\"contextType\":\"NONE\"}");
+    }
+
     private static Selector read(String expression) {
         return Forms.readSelector(
                 "{\"type\":\"label\",\"expression\":\"%s\"}".formatted(expression));

@@ -12,7 +12,10 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.server.lease.LeaseService;
 import dev.catamaran.server.lease.LoadedLeases;
+import dev.catamaran.server.naming.ServiceSnapshot.Selection;
 import dev.catamaran.server.stack.MemoryStack;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -104,5 +107,44 @@ class NamingServiceTest {
         registry.generation = Generation.V2;
         assertThat(naming.inAnyCluster(unnamed)).isEqualTo(registered);
         assertThat(naming.inAnyCluster(otherPort)).isEqualTo(otherPort);
+    }
+
+    @Test
+    void aHeartbeatForAPersistentInstanceMakesNoEphemeralOne() {
+        InstanceKey key = new InstanceKey(ORDERS, "127.0.0.9", 80, "");
+        InstanceRecord first = InstanceRecord.persistent(key, 1, true, new TreeMap<>());
+        InstanceRecord heavier = InstanceRecord.persistent(key, 5, true, new TreeMap<>());
+
+        assertThat(naming.beat(key, Optional.of(first)).join().known()).isTrue();
+        assertThat(naming.beat(key, Optional.of(heavier)).join().known()).isTrue();
+
+        assertThat(naming.find(key, true)).isEmpty();
+        assertThat(naming.find(key, false).orElseThrow().weight()).isEqualTo(1);
+    }
+
+    @Test
+    void hostsHaveTheFormatOf2xOverGrpcAndAfterTheSwitch() {
+        InstanceKey key = new InstanceKey(ORDERS, "127.0.0.9", 80, "");
+        naming.register(
+                        InstanceRecord.persistent(
+                                key,
+                                1,
+                                true,
+                                new TreeMap<>(Map.of("preserved.ip.delete.timeout", "90000"))))
+                .join();
+        Selection http = new Selection("", false, false);
+        String before = naming.poll(ORDERS).hosts(http).json();
+        String grpc = naming.poll(ORDERS).hosts(Selection.ofV2("", false)).json();
+        registry.generation = Generation.V2;
+
+        assertThat(before).contains("\"serviceName\":\"orders\"").doesNotContain("ipDeleteTimeout");
+        assertThat(naming.poll(ORDERS).hosts(http).json())
+                .isEqualTo(grpc)
+                .contains(
+                        "\"serviceName\":\"DEFAULT_GROUP@@orders\"",
+                        "\"instanceHeartBeatInterval\":5000",
+                        "\"instanceHeartBeatTimeOut\":15000",
+                        "\"ipDeleteTimeout\":90000",
+                        "\"instanceIdGenerator\":\"simple\"");
     }
 }

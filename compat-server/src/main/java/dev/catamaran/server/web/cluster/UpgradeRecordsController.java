@@ -50,7 +50,9 @@ final class UpgradeRecordsController {
         Params params = new Params(request);
         return Responses.json(
                 AccessFilter.withoutSecrets(
-                        request, ServiceController.detail(found(table(params), params.service()))));
+                        request,
+                        ServiceController.detail(
+                                found(table(params), params.service()), Generation.V1)));
     }
 
     private static ServiceEntry found(RegistryTable table, ServiceKey key) {

@@ -47,7 +47,7 @@ public final class CatalogController {
         ObjectNode node = Forms.JSON.createObjectNode();
         ObjectNode service = node.putObject("service");
         service.put("name", entry.key().name());
-        ServiceController.describe(entry, service);
+        ServiceController.describe(entry, naming.generation(), service);
         ArrayNode clusters = node.putArray("clusters");
         Forms.clusters(entry).values().forEach(each -> clusters.add(Forms.catalogued(each)));
         return Responses.json(AccessFilter.withoutSecrets(request, node));

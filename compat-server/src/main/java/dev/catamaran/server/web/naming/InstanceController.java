@@ -80,7 +80,7 @@ public final class InstanceController {
                         && naming.find(key, named).isEmpty()
                         && naming.find(key, !named).isPresent();
         InstanceRecord instance = params.instance(named != other);
-        if ((api == Api.V2 || params.javaClient())
+        if ((api == Api.V2 || params.userAgent().isJava())
                 && naming.find(key, instance.ephemeral()).isEmpty()) {
             throw BadRequest.illegal(
                     ErrorCode.INSTANCE_ERROR, "instance not exist: " + key.address());
@@ -135,9 +135,7 @@ public final class InstanceController {
             key = naming.inAnyCluster(key);
         }
         AsyncResponse.send(
-                request,
-                response,
-                naming.beat(key, declared).thenApply(InstanceController::beatAnswer));
+                request, response, naming.beat(key, declared).thenApply(this::beatAnswer));
     }
 
     /** The instance of a full heartbeat. It has no enabled flag. */
@@ -155,17 +153,17 @@ public final class InstanceController {
                         beat.number("weight", 1),
                         true,
                         true,
-                        true,
+                        beat.flag("ephemeral", true),
                         beat.labels("metadata"),
                         "",
                         LegacyExtras.NONE));
     }
 
-    private static ResponseEntity<String> beatAnswer(NamingService.BeatResult result) {
+    private ResponseEntity<String> beatAnswer(NamingService.BeatResult result) {
         ObjectNode node = Forms.JSON.createObjectNode();
         node.put("clientBeatInterval", result.intervalMs());
         node.put("code", result.known() ? BEAT_OK : BEAT_NOT_FOUND);
-        if (result.known()) {
+        if (result.known() || naming.generation() == Generation.V2) {
             node.put("lightBeatEnabled", result.lightBeats());
         }
         return Responses.json(node);
@@ -225,10 +223,16 @@ public final class InstanceController {
                                         params.agent(),
                                         params.text("app", "")),
                                 params.text("clientIP", ""));
+        // Nacos 2.x has every client poll seldom; one that waits for pushes in vain must not
+        boolean seldom =
+                pushed
+                        || (snapshot.generation() == Generation.V2
+                                && !(udpPort > 0
+                                        && params.userAgent().takesUdpPush(naming.switches())));
         long cacheMs =
                 naming.switches()
                         .whole(
-                                pushed
+                                seldom
                                         ? SwitchField.DEFAULT_PUSH_CACHE_MILLIS
                                         : SwitchField.DEFAULT_CACHE_MILLIS);
         return Responses.json(list(snapshot, params, cacheMs));
@@ -236,16 +240,21 @@ public final class InstanceController {
 
     /** The body of {@code GET /instance/list}. */
     public static ObjectNode list(ServiceSnapshot snapshot, Params params, long cacheMs) {
-        return params.flag(false, "isCheck")
-                ? Forms.JSON.createObjectNode()
-                : InstanceListJson.http(
+        if (params.flag(false, "isCheck")
+                && snapshot.generation() == Generation.V1
+                && snapshot.hasInstancesIn(selection(params).clusters())) {
+            return Forms.JSON.createObjectNode();
+        }
+        ObjectNode list =
+                InstanceListJson.http(
                         snapshot, selection(params), cacheMs, System.currentTimeMillis());
+        return list.has("env") ? list.put("env", params.text("env", "")) : list;
     }
 
     private static Selection selection(Params params) {
         return new Selection(
                 Params.bounded("clusters", params.text("clusters", "")),
                 params.flag(false, "healthyOnly"),
-                params.javaClient());
+                params.userAgent().isJava());
     }
 }

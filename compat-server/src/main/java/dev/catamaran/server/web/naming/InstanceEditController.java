@@ -77,10 +77,11 @@ final class InstanceEditController {
     @DeleteMapping("/metadata/batch")
     void removeMetadata(HttpServletRequest request, HttpServletResponse response) {
         Params params = new Params(request);
+        params.required("metadata");
         answer(
                 request,
                 response,
-                editor.removeMetadata(batch(params), metadata(params).keySet(), rules(request)));
+                editor.removeMetadata(batch(params), params.metadataKeys(), rules(request)));
     }
 
     private static Map<String, String> metadata(Params params) {

@@ -1,6 +1,7 @@
 package dev.catamaran.server.web.naming;
 
 import dev.catamaran.server.naming.Params;
+import dev.catamaran.server.naming.UserAgent;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.write.WriteService;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,10 +28,12 @@ public final class LongHold {
             HttpServletRequest request,
             boolean ephemeral,
             Supplier<CompletableFuture<WriteResult>> write) {
+        UserAgent agent = new Params(request).userAgent();
         // A Nacos server that forwards a call names itself in Request-Source, and waits only 2 s.
         boolean waitsLong =
                 !ephemeral
-                        && new Params(request).javaClient()
+                        && agent.isJava()
+                        && !agent.mayBeNode()
                         && request.getHeader("Request-Source") == null;
         return waitsLong ? writes.repeated(write, patience) : write.get();
     }

@@ -194,16 +194,17 @@ public final class ServiceController {
                                 found(
                                         naming.view(),
                                         new Params(request).service(),
-                                        naming.generation()))));
+                                        naming.generation()),
+                                naming.generation())));
     }
 
     /** The body of {@code GET /service}. */
-    public static ObjectNode detail(ServiceEntry entry) {
+    public static ObjectNode detail(ServiceEntry entry, Generation generation) {
         ServiceKey key = entry.key();
         ObjectNode node = Forms.JSON.createObjectNode();
         node.put("name", key.name());
         node.put("namespaceId", key.namespace());
-        describe(entry, node);
+        describe(entry, generation, node);
         ArrayNode clusters = node.putArray("clusters");
         for (ClusterRecord cluster : Forms.clusters(entry).values()) {
             ObjectNode one = clusters.addObject();
@@ -214,10 +215,10 @@ public final class ServiceController {
         return node;
     }
 
-    static void describe(ServiceEntry entry, ObjectNode node) {
+    static void describe(ServiceEntry entry, Generation generation, ObjectNode node) {
         node.put("protectThreshold", entry.service().protectThreshold());
         node.set("metadata", Forms.labels(entry.service().metadata()));
-        node.set("selector", Forms.selector(entry.service().selector()));
+        node.set("selector", Forms.selector(entry.service().selector(), generation));
         node.put("groupName", entry.key().group());
     }
 
@@ -258,16 +259,25 @@ public final class ServiceController {
                 naming.view().services().stream()
                         .filter(key -> AccessFilter.mayList(request, key))
                         .toList();
-        return Api.V1.data(
-                new AllNames(
-                        services.size(),
-                        services.stream()
-                                .collect(
-                                        Collectors.groupingBy(
-                                                ServiceKey::namespace,
-                                                Collectors.mapping(
-                                                        ServiceKey::name, Collectors.toSet())))));
+        if (new Params(request).userAgent().isOldDns()) {
+            List<String> names =
+                    services.stream()
+                            .filter(key -> key.namespace().equals(ServiceKey.DEFAULT_NAMESPACE))
+                            .map(ServiceKey::name)
+                            .toList();
+            return Api.V1.data(new PublicNames(names.size(), names));
+        }
+        Map<String, Set<String>> names =
+                services.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        ServiceKey::namespace,
+                                        Collectors.mapping(ServiceKey::name, Collectors.toSet())));
+        // a name counts once in a namespace, however many groups have it
+        return Api.V1.data(new AllNames(names.values().stream().mapToInt(Set::size).sum(), names));
     }
+
+    record PublicNames(int count, List<String> doms) {}
 
     record AllNames(int count, Map<String, Set<String>> doms) {}
 

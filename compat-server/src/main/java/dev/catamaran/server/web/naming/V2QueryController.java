@@ -92,10 +92,9 @@ final class V2QueryController {
         Params params = new Params(request);
         ServiceKey key = params.service();
         ServiceSnapshot.Selection selection =
-                new ServiceSnapshot.Selection(
+                ServiceSnapshot.Selection.ofV2(
                         Params.bounded("clusterName", params.text("clusterName", "")),
-                        params.flag(false, "healthyOnly"),
-                        true);
+                        params.flag(false, "healthyOnly"));
         return Api.V2.data(
                 InstanceListJson.serviceInfo(
                                 view.snapshot(key), selection, System.currentTimeMillis())
@@ -137,7 +136,7 @@ final class V2QueryController {
                         clusters,
                         entry.service().metadata(),
                         entry.service().protectThreshold(),
-                        Forms.selector(entry.service().selector()),
+                        Forms.selector(entry.service().selector(), Generation.V2),
                         ephemeral));
     }
 
