@@ -16,7 +16,7 @@ public final class CallerLimits {
     private static final int HTTP_CONNECTION_BYTES = 5_500;
 
     /** The heap of Tomcat's buffers for a request that is being answered. */
-    public static final int HTTP_CALL_BYTES = 100_000;
+    public static final int HTTP_CALL_BYTES = 115_000;
 
     /** As a JSON tree, the three bytes of an empty object and its comma take eighty. */
     private static final long PARSED_BYTES_PER_BYTE = 32;

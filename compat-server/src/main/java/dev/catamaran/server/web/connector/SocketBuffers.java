@@ -3,24 +3,25 @@ package dev.catamaran.server.web.connector;
 import java.nio.ByteBuffer;
 import org.apache.tomcat.util.net.SocketBufferHandler;
 
-/** A connection's buffers: none for reading, and one for writing that a parked poll gives up. */
+/** A connection's buffers: none for reading, and for writing that of its current processor. */
 final class SocketBuffers extends SocketBufferHandler {
 
-    private static final int WRITE_BYTES = 4 << 10;
-
-    private volatile SocketBufferHandler writing = new SocketBufferHandler(0, WRITE_BYTES, false);
+    private final SocketBufferHandler own = new SocketBufferHandler(0, 1, false);
+    private volatile SocketBufferHandler writing = own;
 
     SocketBuffers() {
         super(0, 0, false);
     }
 
-    /** Only between requests, when the buffer is empty. */
-    void shrink() {
-        writing = new SocketBufferHandler(0, 1, false);
+    void borrow(SocketBufferHandler lent) {
+        writing = lent;
     }
 
-    void restore() {
-        writing = new SocketBufferHandler(0, WRITE_BYTES, false);
+    /** Empties the buffer, so that the rest of a failed answer reaches no other connection. */
+    void giveBack() {
+        SocketBufferHandler lent = writing;
+        writing = own;
+        lent.reset();
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.message.BasicHeader;
+import org.apache.tomcat.util.net.ApplicationBufferHandler;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SocketEvent;
@@ -104,12 +105,12 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
         unsent.clear();
     }
 
+    /** Tomcat's channel would keep it, and through it the last processor and its request. */
+    @Override
+    public void setAppReadBufHandler(ApplicationBufferHandler handler) {}
+
     String source() {
         return source;
-    }
-
-    SocketBuffers buffers() {
-        return (SocketBuffers) getBufHandler();
     }
 
     SendQueue unsent() {
@@ -119,6 +120,12 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
     /** Names the processor that reads from now on; null when it is done with its requests. */
     void attach(@Nullable WholeRequestProcessor reader) {
         processor = reader;
+        SocketBuffers buffers = (SocketBuffers) getBufHandler();
+        if (reader == null) {
+            buffers.giveBack();
+        } else {
+            buffers.borrow(reader.writeBuffer());
+        }
         if (reader == null && deadline == null) {
             received.release();
         }
@@ -282,7 +289,6 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
             if (unpark() == null) {
                 return;
             }
-            buffers().restore();
             // as Tomcat does, so that a refused client connects anew
             closing |= status >= 500;
             send(status, headers, body);

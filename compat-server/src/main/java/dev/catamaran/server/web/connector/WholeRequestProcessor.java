@@ -7,6 +7,7 @@ import org.apache.coyote.http11.Http11InputBuffer;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
+import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class WholeRequestProcessor extends Http11Processor {
     private final WholeRequestProtocol protocol;
     private final Http11InputBuffer input = (Http11InputBuffer) request.getInputBuffer();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private final SocketBufferHandler writeBuffer = new SocketBufferHandler(0, BUFFER_BYTES, false);
     private int requestsInTurn;
 
     /** Tomcat's request keeps references into an array that it has parsed, also when recycled. */
@@ -48,6 +50,10 @@ final class WholeRequestProcessor extends Http11Processor {
     public SocketState service(SocketWrapperBase<?> connection) throws IOException {
         input.setByteBuffer(ByteBuffer.wrap(PLACEHOLDER, 0, 0));
         return super.service(connection);
+    }
+
+    SocketBufferHandler writeBuffer() {
+        return writeBuffer;
     }
 
     /** An empty buffer to read from the socket; only between requests. */
@@ -140,7 +146,6 @@ final class WholeRequestProcessor extends Http11Processor {
             channel.closeAfterAnswer();
         }
         if (channel.isParked() && (state == SocketState.OPEN || hasRequest())) {
-            channel.buffers().shrink();
             // the relay ends every poll
             connection.setReadTimeout(-1);
             return SocketState.OPEN;
