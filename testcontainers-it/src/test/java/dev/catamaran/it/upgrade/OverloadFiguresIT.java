@@ -110,6 +110,8 @@ class OverloadFiguresIT {
                         () -> stall(offset, ""));
             }
             measure("18,000 idle HTTP connections", () -> keep(18_000, ""));
+            String longUrl = "GET /?" + "x".repeat(100_000) + " HTTP/1.1\r\nHost: a\r\n\r\n";
+            measure("3,000 connections that are idle after a long URL", () -> keep(3_000, longUrl));
             String page = "GET /catamaran/dashboard.css HTTP/1.1\r\nHost: a\r\n\r\n";
             measure("100 connections that read no answers", () -> keep(100, page.repeat(1_000)));
             measure("1,000 gRPC clients", this::grpcClients);
