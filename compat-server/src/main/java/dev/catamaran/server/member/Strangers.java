@@ -112,7 +112,7 @@ public final class Strangers {
             return "Stop " + empty + ", empty their homes but for conf, and start them again";
         }
         return "Keep one of them and start it with its old list; carry the records of the others"
-                   + " into it (catamaran migrate --from HOME --to URL); then empty their homes but"
-                   + " for conf, and start all by the common list";
+                + " into it (catamaran migrate --from HOME --to URL); then empty their homes but"
+                + " for conf, and start all by the common list";
     }
 }

@@ -115,7 +115,7 @@ final class StandaloneHome {
                                         + Strangers.told(settings.self(), own, strangers),
                                 data.toString(),
                                 "start it with its old list again until it is decided which records"
-                                    + " to carry over"));
+                                        + " to carry over"));
     }
 
     /**
