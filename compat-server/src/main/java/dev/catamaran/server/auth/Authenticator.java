@@ -29,7 +29,7 @@ public final class Authenticator {
         this.settings = settings;
         this.users = users;
         this.tokens = new TokenVerifier(settings.secrets());
-        this.passwords = new PasswordCache(clock);
+        this.passwords = new PasswordCache(clock, users::passwordAge);
         this.clock = clock;
     }
 

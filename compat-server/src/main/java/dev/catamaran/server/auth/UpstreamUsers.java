@@ -13,11 +13,13 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -57,12 +59,18 @@ public final class UpstreamUsers implements UserDirectory {
     private final Path file;
     private final ReentrantLock copying = new ReentrantLock();
     private final Semaphore logins = new Semaphore(MAX_LOGINS);
+    private final Map<String, StoredPassword> passwords = new ConcurrentHashMap<>();
     private volatile Optional<Grants> grants = Optional.empty();
     private Optional<Grants.Tables> tables = Optional.empty();
     private OptionalLong triedNanos = OptionalLong.empty();
     private boolean failing;
 
     private record Page<T>(int totalCount, @Nullable List<T> pageItems) {}
+
+    private record User(@Nullable String username, @Nullable String password) {}
+
+    /** A checksum of a user's password hash, 0 for a deleted user, and when it was first read. */
+    private record StoredPassword(int checksum, long sinceNanos) {}
 
     /**
      * A directory that knows nothing until it is started.
@@ -121,6 +129,9 @@ public final class UpstreamUsers implements UserDirectory {
             if (triedNanos.isEmpty()
                     || System.nanoTime() - triedNanos.getAsLong() >= interval.toNanos()) {
                 copy(servers.get(0));
+                if (!failing) {
+                    notePasswords(servers.get(0));
+                }
                 triedNanos = OptionalLong.of(System.nanoTime());
             }
         } finally {
@@ -155,6 +166,35 @@ public final class UpstreamUsers implements UserDirectory {
             }
             failing = true;
         }
+    }
+
+    private void notePasswords(Upstream server) {
+        Map<String, Integer> checksums = new HashMap<>();
+        passwords.keySet().forEach(name -> checksums.put(name, 0));
+        try {
+            for (User user : rows(server, "/v1/auth/users", User.class)) {
+                if (user.username() != null && user.password() != null) {
+                    checksums.put(user.username(), user.password().hashCode());
+                }
+            }
+        } catch (IOException | RuntimeException failure) {
+            // the failure's text could quote a password hash
+            LOG.debug("users-not-read upstream={}", server.address());
+            return;
+        }
+        long now = System.nanoTime();
+        checksums.forEach(
+                (name, checksum) ->
+                        passwords.merge(
+                                name,
+                                new StoredPassword(checksum, now),
+                                (old, read) -> old.checksum() == read.checksum() ? old : read));
+    }
+
+    @Override
+    public Optional<Duration> passwordAge(String username) {
+        return Optional.ofNullable(passwords.get(username))
+                .map(stored -> Duration.ofNanos(System.nanoTime() - stored.sinceNanos()));
     }
 
     private <T> List<T> rows(Upstream server, String path, Class<T> type) throws IOException {

@@ -1,5 +1,6 @@
 package dev.catamaran.server.auth;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /** Where users, roles and permissions are kept. */
@@ -18,4 +19,12 @@ public interface UserDirectory {
      * @throws AccessDenied if the password is wrong or nobody can check it
      */
     String login(String username, String password);
+
+    /**
+     * For how long the user's stored password is known to be unchanged; empty if none is known, as
+     * for a user of LDAP.
+     */
+    default Optional<Duration> passwordAge(String username) {
+        return Optional.empty();
+    }
 }

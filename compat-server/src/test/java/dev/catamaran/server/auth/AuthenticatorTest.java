@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class AuthenticatorTest {
     private Instant now = Instant.now();
     private String password = "old";
+    private Optional<Instant> passwordStored = Optional.empty();
     private boolean upstreamAnswers = true;
     private int logins;
     private final Authenticator authenticator = authenticator(false);
@@ -34,6 +36,11 @@ class AuthenticatorTest {
 
         @Override
         public void refresh() {}
+
+        @Override
+        public Optional<Duration> passwordAge(String username) {
+            return passwordStored.map(at -> Duration.between(at, now));
+        }
 
         @Override
         public String login(String username, String given) {
@@ -88,6 +95,34 @@ class AuthenticatorTest {
         assertThatThrownBy(() -> callAfter(1, "app", "old")).hasMessage("unknown user!");
         upstreamAnswers = false;
         assertThatThrownBy(() -> callAfter(0, "app", "old")).hasMessageContaining("no upstream");
+    }
+
+    @Test
+    void aChangedPasswordStopsWorkingAsSoonAsNacosHasReloadedItsUsers() {
+        passwordStored = Optional.of(now.minusSeconds(60));
+        callAfter(0, "app", "old");
+        passwordStored = Optional.of(now.plusSeconds(10));
+        callAfter(15, "app", "old");
+
+        password = "new";
+
+        assertThatThrownBy(() -> callAfter(1, "app", "old")).hasMessage("unknown user!");
+    }
+
+    @Test
+    void theRefusalOfAnUnchangedPasswordCountsOnlyWhenItIsRepeated() {
+        passwordStored = Optional.of(now.minusSeconds(60));
+        callAfter(0, "app", "old");
+        password = "none, as Nacos has not loaded its users yet";
+        assertThat(callAfter(15, "app", "old")).isEqualTo("app");
+        password = "old";
+        callAfter(5, "app", "old");
+        callAfter(10, "app", "old");
+        assertThat(logins).isEqualTo(3);
+
+        password = "new";
+        assertThat(callAfter(15, "app", "old")).isEqualTo("app");
+        assertThatThrownBy(() -> callAfter(15, "app", "old")).hasMessage("unknown user!");
     }
 
     @Test
