@@ -32,6 +32,12 @@ import tools.jackson.databind.JsonNode;
 public final class ClientRequestHandler implements Desk {
     private static final int MAX_KEPT_SETUP_BYTES = 4_096;
 
+    /**
+     * The code of a failed health check. The Go and Python SDKs take any 3xx for a healthy
+     * connection, and Python 2.x ignores a broken stream, so they would never connect again.
+     */
+    private static final int UNHEALTHY = 503;
+
     private final NamingService naming;
     private final ClientConnections connections;
     private final Supplier<Optional<String>> outOfService;
@@ -111,6 +117,10 @@ public final class ClientRequestHandler implements Desk {
         Optional<ClientConnection> connection = connections.heardFrom(from.connection());
         try {
             Optional<String> because = outOfService.get();
+            if (asked.type().equals("HealthCheckRequest")
+                    && (because.isPresent() || connection.isEmpty())) {
+                return done(error(UNHEALTHY, because.orElse("the connection is not set up")));
+            }
             if (because.isPresent()) {
                 throw BadRequest.notNow(because.get());
             }

@@ -106,9 +106,17 @@ class ClientPortTest {
 
     @Test
     void tellsAClientThatItHasToConnectFirst() {
-        assertThat(ask("HealthCheckRequest", "").path("errorCode").asInt(0)).isEqualTo(301);
+        assertThat(ask("ServiceListRequest", "").path("errorCode").asInt(0)).isEqualTo(301);
         connect("");
         assertThat(ask("HealthCheckRequest", "").path("resultCode").asInt(0)).isEqualTo(200);
+    }
+
+    @Test
+    void aHealthCheckNeverFailsWithACodeThatGoAndPythonTakeForHealthy() {
+        assertThat(ask("HealthCheckRequest", "").path("errorCode").asInt(0)).isEqualTo(503);
+        connect("");
+        outOfService = Optional.of("it has left");
+        assertThat(ask("HealthCheckRequest", "").path("errorCode").asInt(0)).isEqualTo(503);
     }
 
     @Test
