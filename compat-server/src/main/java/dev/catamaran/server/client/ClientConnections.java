@@ -30,6 +30,12 @@ public final class ClientConnections {
     /** The Go, Python and Rust SDKs ignore a reset, and move only when their stream breaks. */
     private static final int OBEY_RESET_SECONDS = 5;
 
+    /**
+     * The Python SDK notices a closed connection within 10 s. From 2.0.10 on, which its version
+     * text does not show, it then registers again only at a tick of 30 s.
+     */
+    private static final long PYTHON_RECONNECT_MS = 45_000;
+
     private final LeaseService leases;
     private final PushService push;
     private final Map<String, ClientConnection> connections = new ConcurrentHashMap<>();
@@ -81,9 +87,18 @@ public final class ClientConnections {
         ClientConnection connection = connections.remove(id);
         if (connection != null) {
             connection.close();
-            long linger = connection.wasReset() ? LeaseTable.RECONNECT_MS : LeaseTable.LINGER_MS;
+            long linger = lingerMs(connection);
             leases.run(table -> table.disconnected(id, linger));
         }
+    }
+
+    private static long lingerMs(ClientConnection connection) {
+        if (!connection.wasReset()) {
+            return LeaseTable.LINGER_MS;
+        }
+        return connection.client().agent().startsWith("Nacos-Python-Client")
+                ? PYTHON_RECONNECT_MS
+                : LeaseTable.RECONNECT_MS;
     }
 
     void everySecond() {

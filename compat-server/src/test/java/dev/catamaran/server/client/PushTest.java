@@ -198,10 +198,14 @@ class PushTest {
 
     /** Opens the connection "c", and returns what it is told from now on. */
     private static List<String> open(ClientConnections connections) {
+        return open(connections, AGENT);
+    }
+
+    private static List<String> open(ClientConnections connections, String agent) {
         List<String> told = new ArrayList<>();
         connections.open(
                 "c",
-                new Subscriber("127.0.0.1", 0, AGENT, ""),
+                new Subscriber("127.0.0.1", 0, agent, ""),
                 new StreamObserver<>() {
                     @Override
                     public void onNext(Payload message) {
@@ -234,6 +238,23 @@ class PushTest {
 
         assertThat(told).containsExactly("ConnectResetRequest", "error");
         assertThat(connections.size()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Nacos-Java-Client:v2.5.1, 20000, 0",
+        "Nacos-Python-Client:v2.0.0, 40000, 1",
+        "Nacos-Python-Client:v2.0.0, 50000, 0"
+    })
+    void aResetClientKeepsItsInstanceUntilItsSdkRegistersAgain(String agent, long ms, int left) {
+        ClientConnections connections = new ClientConnections(leases, push);
+        open(connections, agent);
+        leases.run(table -> table.publish("c", ORDERS, List.of(instance(1))));
+
+        connections.all().get(0).reset();
+        connections.closed("c");
+
+        assertThat(LoadedLeases.sizeAfter(leases, ms)).isEqualTo(left);
     }
 
     @Test
