@@ -19,6 +19,7 @@ import dev.catamaran.server.rpc.Replies;
 import dev.catamaran.server.rpc.RpcPort;
 import dev.catamaran.server.transition.Caller;
 import dev.catamaran.server.write.ReadView;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +116,12 @@ public final class ClientRequestHandler implements Desk {
             return relayed.get().request(asked);
         }
         Optional<ClientConnection> connection = connections.heardFrom(from.connection());
+        if (connection.isEmpty() && asked.type().equals("ConfigBatchListenRequest")) {
+            // Python answers each error reply with several reconnects, each of which listens again,
+            // until one cancels its listening task for good. After a failed call it just waits.
+            return CompletableFuture.failedFuture(
+                    Status.UNAVAILABLE.withDescription("the connection is not set up").asException());
+        }
         try {
             Optional<String> because = outOfService.get();
             if (asked.type().equals("HealthCheckRequest")

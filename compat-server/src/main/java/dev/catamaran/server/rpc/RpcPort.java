@@ -20,6 +20,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
@@ -184,6 +185,10 @@ public final class RpcPort implements AutoCloseable {
         answer.whenComplete(
                 (said, failure) -> {
                     call.release();
+                    if (failure instanceof StatusException refusal) {
+                        out.onError(refusal);
+                        return;
+                    }
                     if (said == null) {
                         LOG.error("rpc-failed type={}", asked.type(), failure);
                     }

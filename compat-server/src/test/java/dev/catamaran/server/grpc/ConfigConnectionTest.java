@@ -2,6 +2,7 @@ package dev.catamaran.server.grpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.judgement.Stack;
@@ -165,6 +166,8 @@ class ConfigConnectionTest {
                 .contains("catamaran.config.upstream");
         assertThat(RpcCaller.json(client.ask("ConfigQueryRequest", "{}")).path("errorCode").asInt())
                 .isEqualTo(301);
+        assertThatThrownBy(() -> client.ask("ConfigBatchListenRequest", "{}"))
+                .hasMessageStartingWith("UNAVAILABLE");
         await().until(() -> client.failure() == Status.Code.UNAVAILABLE);
     }
 
