@@ -58,7 +58,6 @@ final class UpgradeInitCommand implements Callable<Integer> {
 
     @Option(
             names = "--member",
-            required = true,
             paramLabel = "ADDRESS",
             description = "Any server of the cluster, as HOST:PORT or a URL.")
     private String member = "";
@@ -98,10 +97,33 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the outcome as JSON.")
     private boolean json;
 
+    @Option(
+            names = "--image",
+            paramLabel = "IMAGE",
+            description = "For containers: the image of Catamaran.")
+    private @Nullable String image;
+
+    @Option(
+            names = "--nacos2-image",
+            paramLabel = "IMAGE",
+            description = "For containers: the image of Nacos 2.3 to 2.5.")
+    private @Nullable String nacos2Image;
+
+    @Mixin private ComposeOptions compose;
+    @Mixin private KubernetesOptions kubernetes;
     @Mixin private AdminLogin login;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (compose.given() || kubernetes.given() || image != null || nacos2Image != null) {
+            return initContainers();
+        }
+        if (member.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Missing required option: '--member=ADDRESS', or else --compose or"
+                        + " --statefulset");
+        }
         if ((ssh == null) != (nacos2 == null)
                 || (ssh == null ? sshConfig != null : example != null)) {
             throw new ParameterException(
@@ -153,6 +175,27 @@ final class UpgradeInitCommand implements Callable<Integer> {
                         Map.of(
                                 "file", out.toString(),
                                 "nodes", members.stream().map(Member::toString).toList()));
+    }
+
+    private int initContainers() throws IOException, InterruptedException {
+        boolean forHosts =
+                !member.isEmpty()
+                        || example != null
+                        || ssh != null
+                        || nacos2 != null
+                        || sshConfig != null;
+        if (forHosts
+                || compose.given() == kubernetes.given()
+                || image == null
+                || nacos2Image == null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "For containers give --image, --nacos2-image and either --compose or"
+                        + " --statefulset, without --member, --for, --ssh or --nacos2");
+        }
+        InitRequest request =
+                new InitRequest(spec, out, json, login.credentials(spec), image, nacos2Image);
+        return compose.given() ? compose.init(request) : kubernetes.init(request);
     }
 
     private record Listing(List<Member> members, String contextPath) {}

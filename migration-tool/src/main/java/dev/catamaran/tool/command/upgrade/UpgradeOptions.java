@@ -5,7 +5,9 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.hosts.HostsPlatform;
@@ -63,6 +65,12 @@ final class UpgradeOptions {
 
         /** The file's platform, with the output of its commands in a job's folder. */
         Platform platform(Path folder) {
+            if (file.deployment(Compose.class).isPresent()) {
+                return ComposeOptions.platform(this, folder);
+            }
+            if (file.deployment(Kubernetes.class).isPresent()) {
+                return KubernetesOptions.platform(this, folder);
+            }
             return file.hosts().isPresent()
                     ? new HostsPlatform(
                             file,

@@ -90,7 +90,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             }
         }
         lines.add("");
-        if (file.hosts().isEmpty()) {
+        if (file.deployment().isEmpty()) {
             lines.add(
                     "Commands are shown for %s; only check-node was run."
                             .formatted(file.addresses().get(0)));

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param nacos2Archive the distribution to upgrade to, on the driver's machine
  * @param sshConfig a file for {@code ssh -F}
  */
-public record Hosts(String nacos2Archive, Optional<String> sshConfig, List<Host> machines) {
+public record Hosts(String nacos2Archive, Optional<String> sshConfig, List<Host> machines)
+        implements Deployment {
 
     /** Stands for an absent unit. */
     public static final String NONE = "none";
@@ -60,7 +61,13 @@ public record Hosts(String nacos2Archive, Optional<String> sshConfig, List<Host>
         return address.substring(0, address.lastIndexOf(':'));
     }
 
-    static boolean has(CommandName name, boolean withCompanion) {
+    @Override
+    public List<String> programs() {
+        return List.of("ssh", "tar");
+    }
+
+    @Override
+    public boolean has(CommandName name, boolean withCompanion) {
         return switch (name) {
             // the home is backed up before the stop, which keeps the gap short
             case BACKUP_HOME -> false;

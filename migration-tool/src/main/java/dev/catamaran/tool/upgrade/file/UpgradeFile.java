@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param companion empty for a cluster that uses neither configuration nor logins
  * @param commands for each name, the argument lists that are run one after the other
  * @param undoesHarm whether a harmful step is taken back without being asked
- * @param hosts present for the platform {@code hosts}, which has no commands
+ * @param deployment empty for the platform {@code commands}, the only one with commands
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -23,7 +23,7 @@ public record UpgradeFile(
         AllowedMissing allowedMissing,
         Map<CommandName, List<List<String>>> commands,
         boolean undoesHarm,
-        Optional<Hosts> hosts) {
+        Optional<Deployment> deployment) {
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
     static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{([a-z][a-z0-9_-]*)}");
@@ -82,9 +82,18 @@ public record UpgradeFile(
 
     /** Whether the platform has this command. */
     public boolean has(CommandName name) {
-        return hosts.isPresent()
-                ? Hosts.has(name, companion.isPresent())
-                : commands.containsKey(name);
+        return deployment
+                .map(known -> known.has(name, companion.isPresent()))
+                .orElseGet(() -> commands.containsKey(name));
+    }
+
+    /** The deployment, if it is of this kind. */
+    public <T extends Deployment> Optional<T> deployment(Class<T> kind) {
+        return deployment.filter(kind::isInstance).map(kind::cast);
+    }
+
+    public Optional<Hosts> hosts() {
+        return deployment(Hosts.class);
     }
 
     public List<String> addresses() {

@@ -40,7 +40,24 @@ public final class UpgradeFileReader {
                     "platform",
                     "commands",
                     "nacos2",
-                    "ssh-config");
+                    "ssh-config",
+                    "compose",
+                    "kubernetes");
+
+    /** The platform to which each key belongs that not all platforms have. */
+    private static final Map<String, String> PLATFORM_OF_KEY =
+            Map.of(
+                    "commands",
+                    "commands",
+                    "nacos2",
+                    "hosts",
+                    "ssh-config",
+                    "hosts",
+                    "compose",
+                    "compose",
+                    "kubernetes",
+                    "kubernetes");
+
     private static final List<String> DERIVED = List.of("ip", "port", "companion");
     private static final Pattern NEAR_PLACEHOLDER = Pattern.compile("(?<!\\$)\\{ *([\\w-]+) *}");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) ?([smhd])");
@@ -78,22 +95,10 @@ public final class UpgradeFileReader {
                                 "Give its address, or none if the cluster uses neither"
                                         + " configuration nor logins."),
                         nodes);
-        boolean onHosts = choice(keys.get("platform"), "commands", "hosts").equals("hosts");
-        for (String key : onHosts ? List.of("commands") : List.of("nacos2", "ssh-config")) {
-            YamlValue foreign = keys.get(key);
-            if (foreign != null) {
-                throw foreign.wrong(
-                        "this key belongs to platform: %s. Remove it, or set that platform."
-                                .formatted(onHosts ? "commands" : "hosts"));
-            }
-        }
-        Optional<Hosts> hosts =
-                onHosts
-                        ? Optional.of(HostsReader.read(root, keys, listed, nodes))
-                        : Optional.empty();
-        if (onHosts
+        Optional<Deployment> deployment = deployment(root, keys, listed, nodes);
+        if (deployment.orElse(null) instanceof Hosts hosts
                 && companion.isPresent()
-                && hosts.get().at(companion.get().address()).isEmpty()) {
+                && hosts.at(companion.get().address()).isEmpty()) {
             throw required(root, keys, "companion", "")
                     .wrong(
                             "the companion runs on a node. Give it the host of one, and another"
@@ -105,7 +110,7 @@ public final class UpgradeFileReader {
                 contextPath(keys.get("context-path")),
                 times(keys),
                 allowedMissing(keys.get("allow-missing")),
-                onHosts
+                deployment.isPresent()
                         ? Map.of()
                         : commands(
                                 required(
@@ -116,15 +121,42 @@ public final class UpgradeFileReader {
                                 nodes,
                                 companion),
                 choice(keys.get("on-harm"), "stop", "undo").equals("undo"),
-                hosts);
+                deployment);
     }
 
-    /** One of two words; the first if the key is absent. */
-    private static String choice(@Nullable YamlValue value, String usual, String other)
+    private static Optional<Deployment> deployment(
+            YamlValue root, Map<String, YamlValue> keys, YamlValue listed, List<Node> nodes)
+            throws InvalidFileException {
+        String platform =
+                choice(keys.get("platform"), "commands", "hosts", "compose", "kubernetes");
+        for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
+            String owner = PLATFORM_OF_KEY.getOrDefault(key.getKey(), platform);
+            if (!owner.equals(platform)) {
+                throw key.getValue()
+                        .wrong(
+                                "this key belongs to platform: %s. Remove it, or set that platform."
+                                        .formatted(owner));
+            }
+        }
+        String advice = "catamaran upgrade init writes it.";
+        return switch (platform) {
+            case "hosts" -> Optional.of(HostsReader.read(root, keys, listed, nodes));
+            case "compose" ->
+                    Optional.of(
+                            Compose.read(required(root, keys, platform, advice), listed, nodes));
+            case "kubernetes" ->
+                    Optional.of(
+                            Kubernetes.read(required(root, keys, platform, advice), listed, nodes));
+            default -> Optional.empty();
+        };
+    }
+
+    /** One of the words; the first if the key is absent. */
+    private static String choice(@Nullable YamlValue value, String usual, String... others)
             throws InvalidFileException {
         String text = value == null ? usual : value.text().toLowerCase(Locale.ROOT);
-        if (value != null && !text.equals(usual) && !text.equals(other)) {
-            throw value.wrong("write %s or %s.".formatted(usual, other));
+        if (value != null && !text.equals(usual) && !List.of(others).contains(text)) {
+            throw value.wrong("write %s or %s.".formatted(usual, String.join(" or ", others)));
         }
         return text;
     }

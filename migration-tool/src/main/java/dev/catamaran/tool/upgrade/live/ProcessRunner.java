@@ -32,8 +32,10 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder) imple
 
     /** The programs of the file's commands that this machine does not have. */
     public static List<String> missingPrograms(UpgradeFile file, Path directory) {
-        if (file.hosts().isPresent()) {
-            return Stream.of("ssh", "tar").filter(program -> !exists(program, directory)).toList();
+        if (file.deployment().isPresent()) {
+            return file.deployment().get().programs().stream()
+                    .filter(program -> !exists(program, directory))
+                    .toList();
         }
         return Stream.of(CommandName.values())
                 .flatMap(
