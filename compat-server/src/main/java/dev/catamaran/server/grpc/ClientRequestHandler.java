@@ -120,7 +120,9 @@ public final class ClientRequestHandler implements Desk {
             // Python answers each error reply with several reconnects, each of which listens again,
             // until one cancels its listening task for good. After a failed call it just waits.
             return CompletableFuture.failedFuture(
-                    Status.UNAVAILABLE.withDescription("the connection is not set up").asException());
+                    Status.UNAVAILABLE
+                            .withDescription("the connection is not set up")
+                            .asException());
         }
         try {
             Optional<String> because = outOfService.get();

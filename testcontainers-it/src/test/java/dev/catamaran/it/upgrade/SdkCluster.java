@@ -102,14 +102,23 @@ final class SdkCluster implements AutoCloseable {
     void moveTo(Phase phase) {
         String order =
                 JsonMapper.shared()
-                        .writeValueAsString(Map.of("to", phase, "confirm", phase == Phase.FINALIZED, "reason", "test"));
+                        .writeValueAsString(
+                                Map.of(
+                                        "to",
+                                        phase,
+                                        "confirm",
+                                        phase == Phase.FINALIZED,
+                                        "reason",
+                                        "test"));
         await("every member to be in phase " + phase)
                 .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(
                         () -> {
                             if (!allAreIn(phase)) {
-                                fail("the last order got " + api().post("/catamaran/v1/phase", order));
+                                fail(
+                                        "the last order got "
+                                                + api().post("/catamaran/v1/phase", order));
                             }
                         });
     }
@@ -117,7 +126,11 @@ final class SdkCluster implements AutoCloseable {
     private boolean allAreIn(Phase phase) throws IOException {
         for (ServerNode member : members.nodes()) {
             String status = member.api().get("/catamaran/v1/status", Map.of()).text();
-            if (!JsonMapper.shared().readTree(status).path("phase").asString("").equals(phase.name())) {
+            if (!JsonMapper.shared()
+                    .readTree(status)
+                    .path("phase")
+                    .asString("")
+                    .equals(phase.name())) {
                 return false;
             }
         }

@@ -122,7 +122,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "Missing required option: '--member=ADDRESS', or else --compose or"
-                        + " --statefulset");
+                            + " --statefulset");
         }
         if ((ssh == null) != (nacos2 == null)
                 || (ssh == null ? sshConfig != null : example != null)) {
@@ -191,7 +191,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "For containers give --image, --nacos2-image and either --compose or"
-                        + " --statefulset, without --member, --for, --ssh or --nacos2");
+                            + " --statefulset, without --member, --for, --ssh or --nacos2");
         }
         InitRequest request =
                 new InitRequest(spec, out, json, login.credentials(spec), image, nacos2Image);
