@@ -57,14 +57,14 @@ final class HostFindings {
     }
 
     /**
-     * The heap of a member. A connection may be a long poll, which is counted as 160 KB against a
-     * third of the heap; every member holds every instance.
+     * The heap of a member. Each connection is counted as one of gRPC, which needs three times the
+     * heap of a long poll; every member holds every instance.
      *
      * @param connections those of the whole cluster, which the other nodes take while one is down
      */
     static int memberHeapMb(int connections, int nodes, int instances) {
-        long pollsKb = 3 * 160L * connections / (nodes - 1);
-        return (int) Math.max(pollsKb / 1024, 256 + 4L * instances / 1024);
+        long connectionsKb = 90L * connections / (nodes - 1);
+        return (int) Math.max(connectionsKb / 1024, 256 + 4L * instances / 1024);
     }
 
     /** Why the driver cannot replace this process, whatever the file says. */

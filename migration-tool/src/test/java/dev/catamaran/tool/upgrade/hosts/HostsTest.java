@@ -160,7 +160,7 @@ class HostsTest {
 
     @Test
     void theHeapMustHoldTheLongPollsOfANodeThatIsDown() throws Exception {
-        int needed = HostFindings.memberHeapMb(12_000, 3, 1_000);
+        int needed = HostFindings.memberHeapMb(64_000, 3, 1_000);
 
         assertThat(needed).isEqualTo(2_812);
         assertThat(
