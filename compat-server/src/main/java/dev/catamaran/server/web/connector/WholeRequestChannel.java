@@ -193,7 +193,7 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
     private int receive(WholeRequestProcessor reader) throws IOException {
         ByteBuffer scratch = reader.scratch();
         int count = socket.read(scratch);
-        received.append(scratch.array(), 0, scratch.position());
+        received.append(scratch.array(), scratch.arrayOffset(), scratch.position());
         return count;
     }
 
