@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,11 @@ public interface Platform {
     default Optional<String> logIfEnded(CommandName start, String address)
             throws InterruptedException {
         return Optional.empty();
+    }
+
+    /** How much longer than on hosts persistent writes wait for the last 1.x server's successor. */
+    default Duration extraWriteGap() {
+        return Duration.ZERO;
     }
 
     /** What the platform leaves on the nodes, for the report. */

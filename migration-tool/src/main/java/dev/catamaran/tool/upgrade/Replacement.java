@@ -86,7 +86,7 @@ record Replacement(
         boolean lastNacos1 =
                 from == Software.NACOS_1
                         && observer.state().runningBesides(Software.NACOS_1, node).isEmpty();
-        Duration gap = lastNacos1 ? job.store().baseline().writeGap() : Duration.ZERO;
+        Duration gap = lastNacos1 ? job.writeGap() : Duration.ZERO;
         watcher.expect(new Expectation(Optional.of(node), gap));
         gate.takeBaselineFromAnyNode();
         ExpiryPause pause = new ExpiryPause(observer, job);

@@ -39,6 +39,11 @@ final class RunningJob {
         return store;
     }
 
+    /** How long persistent writes may wait while the last Nacos 1.x server is replaced. */
+    Duration writeGap() throws IOException {
+        return store.baseline().writeGap().plus(platform.extraWriteGap());
+    }
+
     void update(UnaryOperator<JobProgress> change) throws IOException {
         JobProgress changed = change.apply(progress);
         store.save(changed);

@@ -15,8 +15,15 @@ import java.util.stream.Stream;
 final class Hosts implements AutoCloseable {
 
     static final List<Integer> NUMBERS = List.of(1, 2, 3);
-    static final List<String> SERVERS = NUMBERS.stream().map(n -> ip(n) + ":8848").toList();
-    static final String OPERATOR_IP = "10.42.0.1";
+
+    /** The applications of the container tests are started with other values for these two. */
+    static final List<String> SERVERS =
+            NUMBERS.stream()
+                    .map(n -> System.getProperty("catamaran.it.server" + n, ip(n) + ":8848"))
+                    .toList();
+
+    static final String OPERATOR_IP = System.getProperty("catamaran.it.operator", "10.42.0.1");
+
     static final String ADMIN = "nacos";
     static final String JAVA_8 = "/usr/lib/jvm/java-8-openjdk-amd64";
 
