@@ -44,6 +44,17 @@ public final class RunningServer {
     }
 
     static ProcessSettings read(Path home, Path proc, Instant started) throws IOException, Refusal {
+        return read(Path.of("/"), home, proc, started);
+    }
+
+    /**
+     * Reads a process whose file system is at another root, such as a copy of a container's files.
+     *
+     * @param home the home as the process sees it
+     * @param proc a folder of this machine with the process's cmdline, environ and cwd
+     */
+    public static ProcessSettings read(Path root, Path home, Path proc, Instant started)
+            throws IOException, Refusal {
         List<String> words;
         Map<String, String> environment = new HashMap<>();
         Path directory;
@@ -63,8 +74,8 @@ public final class RunningServer {
         JavaCommand command = JavaCommand.parse(words, environment);
         String named = command.options().get("nacos.home");
         if (named == null
-                || !Files.exists(directory.resolve(named))
-                || !Files.isSameFile(directory.resolve(named), home)) {
+                || !Files.exists(below(root, directory.resolve(named)))
+                || !Files.isSameFile(below(root, directory.resolve(named)), below(root, home))) {
             throw new Refusal(
                     ("%s is not the Nacos server of %s: its -Dnacos.home is %s. Name the java"
                                     + " process of that server with --pid.")
@@ -72,9 +83,11 @@ public final class RunningServer {
         }
         Optional<ServerJar> jar =
                 ServerJar.read(
-                        command.jar().isEmpty()
-                                ? home.resolve(ServerJar.PATH)
-                                : directory.resolve(command.jar()));
+                        below(
+                                root,
+                                command.jar().isEmpty()
+                                        ? home.resolve(ServerJar.PATH)
+                                        : directory.resolve(command.jar())));
         String version = jar.map(read -> read.version().toString()).orElse("");
         try {
             List<SettingsFile> files = List.of();
@@ -85,7 +98,7 @@ public final class RunningServer {
                 List<Path> paths = new ArrayList<>();
                 paths.add(home.toAbsolutePath().resolve("conf/application.properties"));
                 ProcessSettings.locations(known).forEach(at -> paths.add(directory.resolve(at)));
-                files = files(jar, paths, started.plusSeconds(START_SLACK_SECONDS));
+                files = files(jar, root, paths, started.plusSeconds(START_SLACK_SECONDS));
             }
             return ProcessSettings.of(version, files, command, environment);
         } catch (SchemaException | NacosProperties.UnresolvedException unreadable) {
@@ -94,7 +107,7 @@ public final class RunningServer {
     }
 
     private static List<SettingsFile> files(
-            Optional<ServerJar> jar, List<Path> paths, Instant started)
+            Optional<ServerJar> jar, Path root, List<Path> paths, Instant started)
             throws IOException, Refusal {
         List<SettingsFile> files = new ArrayList<>();
         // 1.4.8 ships no token secret in conf, and signs with the one inside its jar
@@ -105,23 +118,29 @@ public final class RunningServer {
             String name = path.normalize().toString();
             for (String ending : List.of(".yml", ".yaml")) {
                 Path yaml = Path.of(name.replaceFirst("\\.(properties|ya?ml)$", "") + ending);
-                if (Files.exists(yaml)) {
+                if (Files.exists(below(root, yaml))) {
                     throw new Refusal(
                             ("the server also loads %s, and only properties files can be read. Move"
                                             + " its settings into conf/application.properties.")
                                     .formatted(yaml));
                 }
             }
-            if (Files.isRegularFile(path)) {
+            Path local = below(root, path);
+            if (Files.isRegularFile(local)) {
                 files.removeIf(file -> file.name().equals(name));
                 files.add(
                         new SettingsFile(
                                 name,
-                                DatabaseSettings.entries(path),
-                                Files.getLastModifiedTime(path).toInstant().isAfter(started)));
+                                DatabaseSettings.entries(local),
+                                Files.getLastModifiedTime(local).toInstant().isAfter(started)));
             }
         }
         return files;
+    }
+
+    /** Where a path of the process is on this machine. */
+    public static Path below(Path root, Path path) {
+        return Path.of(root.toString(), path.toAbsolutePath().toString());
     }
 
     private static List<String> strings(Path file) throws IOException {

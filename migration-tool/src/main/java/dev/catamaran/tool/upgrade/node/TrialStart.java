@@ -108,7 +108,8 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
         }
     }
 
-    private static boolean isReady(ServerAddress address) {
+    /** Whether a starting Nacos 2.x says that it is ready. */
+    public static boolean isReady(ServerAddress address) {
         try (LiveServer server =
                 new LiveServer(address, Credentials.NONE, SERVE_LIMIT, Duration.ofSeconds(5))) {
             return new ServerApi(server::probe).isReady();
@@ -118,7 +119,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     }
 
     /** Publishes, reads and deletes a config, and checks that logins protect it. */
-    static void exercise(ServerAddress address, Credentials login, Member node)
+    public static void exercise(ServerAddress address, Credentials login, Member node)
             throws IOException, InterruptedException {
         String dataId = "prove-" + node.toString().replaceAll("[^A-Za-z0-9.]", "-");
         ServedConfig config = new ServedConfig("CATAMARAN_UPGRADE", dataId);

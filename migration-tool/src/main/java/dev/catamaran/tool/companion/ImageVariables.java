@@ -1,0 +1,160 @@
+package dev.catamaran.tool.companion;
+
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The variables that give the official image of Nacos 2.x the settings of a 1.x container. They are
+ * laid over that container's own, and hold secrets. Pure.
+ *
+ * <p>The image no longer reads {@code custom.properties}, and has variables for only a few keys. So
+ * all settings go into {@code SPRING_APPLICATION_JSON}, which also beats a mounted file of 1.x.
+ * Where the image has a variable for a key, the JSON refers to it, so that changing it still works.
+ */
+public final class ImageVariables {
+
+    private static final String AUTH = "nacos.core.auth.";
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private static final Map<String, String> VARIABLE_OF_KEY =
+            Map.ofEntries(
+                    Map.entry("server.port", "NACOS_APPLICATION_PORT"),
+                    Map.entry("spring.sql.init.platform", "SPRING_DATASOURCE_PLATFORM"),
+                    Map.entry("db.user.0", "MYSQL_SERVICE_USER"),
+                    Map.entry("db.password.0", "MYSQL_SERVICE_PASSWORD"),
+                    Map.entry(NacosProperties.LOGINS, "NACOS_AUTH_ENABLE"),
+                    Map.entry(AUTH + "system.type", "NACOS_AUTH_SYSTEM_TYPE"),
+                    Map.entry(CompanionSettings.SECRET, "NACOS_AUTH_TOKEN"),
+                    Map.entry(CompanionSettings.EXPIRY, "NACOS_AUTH_TOKEN_EXPIRE_SECONDS"),
+                    Map.entry(CompanionSettings.IDENTITY_KEY, "NACOS_AUTH_IDENTITY_KEY"),
+                    Map.entry(CompanionSettings.IDENTITY_VALUE, "NACOS_AUTH_IDENTITY_VALUE"));
+
+    private static final Pattern SIMPLE_URL =
+            Pattern.compile("jdbc:mysql://([\\w.-]+):(\\d+)/([^?]+)\\?(.+)");
+    private static final List<String> URL_PARTS =
+            List.of(
+                    "MYSQL_SERVICE_HOST",
+                    "MYSQL_SERVICE_PORT",
+                    "MYSQL_SERVICE_DB_NAME",
+                    "MYSQL_SERVICE_DB_PARAM");
+
+    /** The images have different defaults for these, so the values in use are written out. */
+    private static final Map<String, String> VARIABLE_OF_FLAG =
+            Map.of(
+                    "-Xms", "JVM_XMS",
+                    "-Xmx", "JVM_XMX",
+                    "-Xmn", "JVM_XMN",
+                    "-XX:MetaspaceSize=", "JVM_MS",
+                    "-XX:MaxMetaspaceSize=", "JVM_MMS");
+
+    private final ProcessSettings process;
+    private final NacosProperties old;
+    private final CompanionSettings derived;
+
+    public ImageVariables(ProcessSettings process) {
+        this.process = process;
+        this.old = process.properties();
+        this.derived = new CompanionSettings(DatabaseSettings.of(process), "the container");
+    }
+
+    /** The path before {@code /v1}; a slash alone for the root. */
+    public String contextPath() {
+        return derived.value(CompanionSettings.CONTEXT_PATH);
+    }
+
+    /** For Catamaran's image, which takes everything else from the saved settings. */
+    public Map<String, String> member() {
+        int heapMb = process.command().heapMb();
+        return heapMb == 0 ? Map.of() : Map.of("JVM_XMX", heapMb + "m");
+    }
+
+    /** For the Nacos 2.x that takes the container's place. It finds its address as 1.x did. */
+    public Map<String, String> nacos2() throws Refusal {
+        SortedMap<String, String> settings = derived.forSuccessor(Map.of());
+        old.keys().stream()
+                .filter(key -> key.startsWith("nacos.inetutils."))
+                .forEach(key -> old.get(key).ifPresent(value -> settings.put(key, value)));
+        // it then answers no HTTP list before it has loaded the instances
+        settings.put("nacos.naming.data.warmup", "true");
+        return variables(settings);
+    }
+
+    /** For a Nacos 2.x in config mode that is a cluster of itself. */
+    public Map<String, String> companion() throws Refusal {
+        SortedMap<String, String> settings = derived.forCompanion(Map.of());
+        // it holds the long polls of the whole cluster
+        settings.merge(
+                "server.tomcat.max-connections",
+                "100000",
+                (own, least) -> own.matches("[1-9]\\d{5,}") ? own : least);
+        SortedMap<String, String> variables = alone(settings);
+        variables.put("FUNCTION_MODE", "config");
+        variables.putAll(Map.of("JVM_XMS", "512m", "JVM_XMX", "1g", "JVM_XMN", "256m"));
+        return variables;
+    }
+
+    /** For a trial start of {@link #nacos2} as a cluster of itself. */
+    public Map<String, String> trial() throws Refusal {
+        SortedMap<String, String> settings = derived.forSuccessor(Map.of());
+        // with a warm-up it would wait for ever for a peer to load instances from
+        settings.put("nacos.naming.data.warmup", "false");
+        SortedMap<String, String> variables = alone(settings);
+        variables.putAll(Map.of("JVM_XMS", "192m", "JVM_XMN", "128m"));
+        return variables;
+    }
+
+    private SortedMap<String, String> alone(SortedMap<String, String> settings) {
+        settings.remove("server.address");
+        settings.put("nacos.core.member.lookup.type", "file");
+        SortedMap<String, String> variables = variables(settings);
+        variables.put("NACOS_SERVER_IP", LOOPBACK);
+        variables.put("NACOS_SERVERS", LOOPBACK + ":" + port());
+        variables.put("MEMBER_LIST", "");
+        return variables;
+    }
+
+    private String port() {
+        return old.get("server.port").orElse(Integer.toString(Member.DEFAULT_PORT));
+    }
+
+    private SortedMap<String, String> variables(SortedMap<String, String> settings) {
+        SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
+        settings.put("server.port", port());
+        VARIABLE_OF_KEY.forEach(
+                (key, variable) ->
+                        Optional.ofNullable(settings.replace(key, "${" + variable + "}"))
+                                .ifPresent(value -> variables.put(variable, value)));
+        Matcher url = SIMPLE_URL.matcher(settings.getOrDefault("db.url.0", ""));
+        if (url.matches()) {
+            for (int i = 0; i < URL_PARTS.size(); i++) {
+                variables.put(URL_PARTS.get(i), url.group(i + 1));
+            }
+            settings.put(
+                    "db.url.0",
+                    "jdbc:mysql://${%s}:${%s}/${%s}?${%s}".formatted(URL_PARTS.toArray()));
+        }
+        variables.put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));
+        for (String flag : process.command().flags()) {
+            VARIABLE_OF_FLAG.forEach(
+                    (prefix, variable) -> {
+                        if (flag.startsWith(prefix)) {
+                            variables.put(variable, flag.substring(prefix.length()));
+                        }
+                    });
+        }
+        // Nacos caches each config in a file named by its data id, in the locale's character set
+        variables.put("LC_ALL", "C.UTF-8");
+        return variables;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.catamaran.tool.upgrade.container;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.RunningServer;
+import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.model.Refusal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A private, temporary copy of what decides a container's settings: its Nacos process's command and
+ * variables, and the files of its home. Files whose content does not matter are left empty.
+ */
+record ContainerCopy(Path root) implements AutoCloseable {
+
+    /**
+     * Prints the process's folder in /proc, its working directory, and the time and path of each
+     * file. It needs no more than BusyBox has.
+     */
+    private static final String LIST =
+            """
+            for proc in /proc/[0-9]*; do
+              words=$(tr '\\0' '\\n' 2>/dev/null <"$proc/cmdline")
+              echo "$words" | head -n 1 | grep -q 'java$' || continue
+              echo "$words" | grep -q '^-Dnacos.home=' || continue
+              echo "$proc"
+              readlink "$proc/cwd" || exit
+              for entry in /home/nacos/*; do
+                case ${entry##*/} in
+                data | logs | work) ;;
+                *) find -L "$entry" -type f -exec stat -L -c '%Y %n' {} + ;;
+                esac
+              done
+              exit 0
+            done
+            echo 'no Nacos process runs in the container' >&2
+            exit 1
+            """;
+
+    static ContainerCopy create() throws IOException {
+        return new ContainerCopy(Files.createTempDirectory("catamaran-container"));
+    }
+
+    Path home() {
+        return RunningServer.below(root, Path.of(HOME));
+    }
+
+    /** Fills the copy from the container, and reads it. */
+    ProcessSettings read(ContainerShell shell, Instant started)
+            throws IOException, InterruptedException, Refusal {
+        List<String> lines = shell.text(LIST).lines().toList();
+        if (lines.size() < 2) {
+            throw new IOException("the container's shell did not list its files");
+        }
+        Path proc = Files.createDirectory(root.resolve("proc"));
+        Path directory = Path.of(lines.get(1));
+        Files.createSymbolicLink(proc.resolve("cwd"), directory);
+        for (String name : List.of("cmdline", "environ")) {
+            shell.copy(lines.get(0) + "/" + name, proc.resolve(name));
+        }
+        for (String line : lines.subList(2, lines.size())) {
+            add(shell, line);
+        }
+        ProcessSettings process = RunningServer.read(root, Path.of(HOME), proc, started);
+        for (String location : ProcessSettings.locations(process.properties())) {
+            Path file = directory.resolve(location).normalize();
+            if (!file.startsWith(HOME) || file.toString().matches(HOME + "/(data|logs|work)/.*")) {
+                throw new Refusal(
+                        "the server may load %s, which is not read. Move its settings below %s/conf."
+                                .formatted(file, HOME));
+            }
+        }
+        return process;
+    }
+
+    private void add(ContainerShell shell, String line) throws IOException, InterruptedException {
+        String[] parts = line.split(" ", 2);
+        // a ConfigMap's folder holds each file again, in a hidden folder that starts with two dots
+        if (!line.matches("\\d{1,12} " + HOME + "/.*") || line.contains("/..")) {
+            return;
+        }
+        Path file = RunningServer.below(root, Path.of(parts[1]));
+        Files.createDirectories(file.resolveSibling(".").normalize());
+        if (line.matches(".*(\\.properties|\\.xml|/" + ServerJar.PATH + ")")) {
+            shell.copy(parts[1], file);
+        } else {
+            Files.write(file, new byte[0]);
+        }
+        Files.setLastModifiedTime(
+                file, FileTime.from(Instant.ofEpochSecond(Long.parseLong(parts[0]))));
+    }
+
+    @Override
+    public void close() throws IOException {
+        HomeCopy.remove(root);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.catamaran.tool.upgrade.container;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.registry.settings.JavaCommand;
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.ImageVariables;
+import dev.catamaran.tool.companion.SettingsReport;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.schema.SchemaException;
+import dev.catamaran.tool.upgrade.hosts.SettingsReports;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The real settings of a running Nacos 1.x container, and the variables to lay over its own for
+ * each server that follows it. Holds secrets. While the report has findings, the variables for
+ * Nacos 2.x may be missing.
+ *
+ * @param process as a file, the value of {@code CATAMARAN_SETTINGS} for a member and for verbs
+ * @param companion for Nacos 2.x in config mode, as a cluster of itself
+ * @param trial for a trial start of Nacos 2.x, as a cluster of itself
+ */
+public record ContainerSettings(
+        ProcessSettings process,
+        SettingsReport report,
+        Map<String, String> member,
+        Map<String, String> nacos2,
+        Map<String, String> companion,
+        Map<String, String> trial) {
+
+    /**
+     * Reads a container, and changes nothing in it.
+     *
+     * @param started when the container started, which tells the files that were changed since
+     * @param salt the key of the digests by which {@link #judge} compares nodes; the same for all
+     * @throws IOException with the reason why the settings are unknown
+     */
+    public static ContainerSettings read(
+            ContainerShell shell, Instant started, Member address, String salt)
+            throws IOException, InterruptedException {
+        try (ContainerCopy copy = ContainerCopy.create()) {
+            ProcessSettings process = copy.read(shell, started);
+            return of(process, report(copy, process, address, salt));
+        } catch (Refusal | SchemaException | NacosProperties.UnresolvedException unreadable) {
+            throw new IOException(unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static ContainerSettings of(ProcessSettings process, SettingsReport report) {
+        ImageVariables variables = new ImageVariables(process);
+        try {
+            return new ContainerSettings(
+                    process,
+                    report,
+                    variables.member(),
+                    variables.nacos2(),
+                    variables.companion(),
+                    variables.trial());
+        } catch (Refusal amongTheFindings) {
+            return new ContainerSettings(process, report, Map.of(), Map.of(), Map.of(), Map.of());
+        }
+    }
+
+    /** The report of the copy, with the container's paths, and without this machine's locales. */
+    private static SettingsReport report(
+            ContainerCopy copy, ProcessSettings process, Member address, String salt)
+            throws IOException {
+        JavaCommand command = process.command();
+        Map<String, String> arguments = new TreeMap<>(command.arguments());
+        // the report opens this file, so it must be the copy's
+        arguments.computeIfPresent("logging.config", (key, file) -> file.replace(HOME + "/", ""));
+        ProcessSettings local =
+                new ProcessSettings(
+                        process.version(),
+                        process.files(),
+                        new JavaCommand(
+                                command.options(), arguments, command.flags(), command.jar()),
+                        process.environment());
+        SettingsReport report =
+                SettingsReport.of(
+                        copy.home(),
+                        DatabaseSettings.of(local),
+                        Optional.<Path>empty(),
+                        Optional.of(address),
+                        salt,
+                        Map.of());
+        SettingsReport usable =
+                new SettingsReport(
+                        report.logins(),
+                        report.settings(),
+                        report.findings().stream()
+                                .filter(finding -> !finding.check().equals("locale"))
+                                .toList(),
+                        report.digests(),
+                        report.heapMb(),
+                        report.notes());
+        String json = JsonMapper.shared().writeValueAsString(usable);
+        return JsonMapper.shared()
+                .readValue(json.replace(copy.root().toString(), ""), SettingsReport.class);
+    }
+
+    /**
+     * What the settings of all nodes, by address, mean for the upgrade.
+     *
+     * @param hasLogin whether the operator gave an admin's login
+     * @param accepted the settings whose loss the operator accepts
+     */
+    public static CheckResult judge(
+            Map<String, ContainerSettings> nodes, boolean hasLogin, Set<String> accepted) {
+        Map<String, SettingsReport> reports = new LinkedHashMap<>();
+        nodes.forEach((address, node) -> reports.put(address, node.report));
+        return SettingsReports.judge(reports, hasLogin, accepted);
+    }
+
+    /** The path before {@code /v1}; a slash alone for the root. */
+    public String contextPath() {
+        return new ImageVariables(process).contextPath();
+    }
+
+    /** The saved form. */
+    public byte[] toJson() {
+        return JsonMapper.shared().writeValueAsBytes(this);
+    }
+
+    /** Reads the saved form; a failure quotes none of it. */
+    public static ContainerSettings fromJson(byte[] saved) throws IOException {
+        try {
+            return JsonMapper.shared().readValue(saved, ContainerSettings.class);
+        } catch (JacksonException quotesSecrets) {
+            throw new IOException("the saved settings of a container are damaged");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "ContainerSettings[" + process + "]";
+    }
+}

@@ -1,0 +1,69 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.ServerJar;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Runs shell scripts in a container. */
+@FunctionalInterface
+public interface ContainerShell {
+
+    /** The home in every image of Nacos, and in Catamaran's. */
+    String HOME = "/home/nacos";
+
+    /**
+     * Runs {@code sh -c SCRIPT}, and copies its standard output.
+     *
+     * @throws IOException with its messages, if its exit code is not 0
+     */
+    void run(String script, OutputStream out) throws IOException, InterruptedException;
+
+    /** Runs a script, and returns its output. */
+    default String text(String script) throws IOException, InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        run(script, out);
+        return SavedText.decode(out.toByteArray());
+    }
+
+    /** Runs a script, and writes its output to a file. */
+    default void save(String script, Path file) throws IOException, InterruptedException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            run(script, out);
+        }
+    }
+
+    /** Copies a file of the container. */
+    default void copy(String path, Path file) throws IOException, InterruptedException {
+        save("cat '" + path.replace("'", "'\\''") + "'", file);
+    }
+
+    /** The {@link #nacos2Version(Path) version} of the container's Nacos. */
+    default String nacos2Version() throws IOException, InterruptedException {
+        Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
+        try {
+            save("[ ! -f %1$s ] || cat %1$s".formatted(HOME + "/" + ServerJar.PATH), jar);
+            return nacos2Version(jar);
+        } finally {
+            Files.delete(jar);
+        }
+    }
+
+    /**
+     * The version of an image's jar, such as {@code 2.5.1}.
+     *
+     * @throws IOException if it is no Nacos from 2.3 to 2.5
+     */
+    static String nacos2Version(Path jar) throws IOException {
+        ServerJar server =
+                ServerJar.read(jar)
+                        .orElseThrow(() -> new IOException("it has no Nacos server in " + HOME));
+        if (server.version().major() != 2 || server.version().minor() < 3) {
+            throw new IOException("it holds Nacos " + server.version());
+        }
+        return server.version().toString();
+    }
+}

@@ -1,0 +1,13 @@
+package dev.catamaran.tool.upgrade.container;
+
+/** Rules for the names of images. */
+public final class ImageName {
+
+    private ImageName() {}
+
+    /** Whether a pull may bring another release: the name has no tag or latest, and no digest. */
+    public static boolean floats(String image) {
+        String last = image.substring(image.lastIndexOf('/') + 1);
+        return !last.contains("@") && (!last.contains(":") || last.endsWith(":latest"));
+    }
+}
