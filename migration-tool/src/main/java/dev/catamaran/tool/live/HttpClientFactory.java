@@ -48,6 +48,7 @@ public final class HttpClientFactory {
                         PoolingHttpClientConnectionManagerBuilder.create()
                                 // client certificates come from javax.net.ssl.keyStore
                                 .useSystemProperties()
+                                .setDnsResolver(HostNames.RESOLVER)
                                 .setMaxConnPerRoute(connectionsPerServer)
                                 .setMaxConnTotal(connectionsInTotal)
                                 .setDefaultConnectionConfig(connections)

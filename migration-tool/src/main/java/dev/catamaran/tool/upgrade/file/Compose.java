@@ -1,18 +1,104 @@
 package dev.catamaran.tool.upgrade.file;
 
+import dev.catamaran.registry.settings.SavedText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** The key {@code compose} of an upgrade file. */
-public record Compose() implements Deployment {
+/**
+ * The key {@code compose} of an upgrade file. Paths are relative to that file.
+ *
+ * @param files the Compose files, in the order of {@code -f}
+ * @param dir holds the saved settings, the Compose files that the driver writes, and backups
+ * @param image the image of Catamaran
+ * @param services the service of each node's address
+ */
+public record Compose(
+        String project,
+        List<String> files,
+        String dir,
+        String image,
+        String nacos2Image,
+        Map<String, String> services)
+        implements Deployment {
+
+    private static final List<String> KEYS =
+            List.of("project", "files", "dir", "image", "nacos2-image");
+
+    // These become arguments of docker, so none may look like an option.
+    private static final String NAME = "[A-Za-z0-9][\\w.-]*";
+    private static final String IMAGE = "[A-Za-z0-9][\\w./:@-]*";
+    private static final String PATH = "[^\\p{Cntrl}]+";
 
     static Compose read(YamlValue value, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
-        throw value.wrong("this platform is not supported. Use platform: commands.");
+        Map<String, String> services = new LinkedHashMap<>();
+        for (YamlValue item : listed.list("a list of servers")) {
+            YamlValue named = required(item, List.of("address", "service"), "service");
+            String service = text(named, NAME, "the name of its service");
+            if (services.containsValue(service)) {
+                throw named.wrong(service + " is another node's service. Each stands once.");
+            }
+            services.put(nodes.get(services.size()).address(), service);
+        }
+        List<String> files = new ArrayList<>();
+        for (YamlValue file : required(value, KEYS, "files").list("a list of Compose files")) {
+            files.add(text(file, PATH, "a path"));
+        }
+        return new Compose(
+                text(required(value, KEYS, "project"), NAME, "the name of the Compose project"),
+                List.copyOf(files),
+                text(required(value, KEYS, "dir"), PATH, "a path"),
+                text(required(value, KEYS, "image"), IMAGE, "an image, as NAME:TAG"),
+                text(required(value, KEYS, "nacos2-image"), IMAGE, "an image, as NAME:TAG"),
+                services);
+    }
+
+    private static YamlValue required(YamlValue parent, List<String> keys, String key)
+            throws InvalidFileException {
+        YamlValue value = parent.map(keys).get(key);
+        if (value == null) {
+            throw parent.wrong(
+                    "the key %s is missing. catamaran upgrade init --compose writes it."
+                            .formatted(key));
+        }
+        return value;
+    }
+
+    private static String text(YamlValue value, String form, String expected)
+            throws InvalidFileException {
+        if (value.isNull() || !value.text().matches(form)) {
+            throw value.wrong(
+                    "'%s' cannot be used. Write %s."
+                            .formatted(SavedText.visible(value.text()), expected));
+        }
+        return value.text();
     }
 
     @Override
     public boolean has(CommandName name, boolean withCompanion) {
-        return false;
+        return switch (name) {
+            case START_COMPANION, STOP_COMPANION -> withCompanion;
+            case CHECK_NODE,
+                    BACKUP_DATABASE,
+                    SCHEMA,
+                    PROVE_NACOS2,
+                    BACKUP_RUNNING,
+                    STOP_NACOS1,
+                    PREPARE_CATAMARAN,
+                    START_CATAMARAN,
+                    STOP_CATAMARAN,
+                    START_NACOS2,
+                    STOP_NACOS2,
+                    PACK_RECORDS,
+                    UNPACK_RECORDS,
+                    PREPARE_NACOS1,
+                    START_NACOS1 ->
+                    true;
+            // Nacos 2.x mounts the member's volume, so no data is handed over or back
+            default -> false;
+        };
     }
 
     @Override

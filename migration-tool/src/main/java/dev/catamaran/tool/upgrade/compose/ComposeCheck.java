@@ -1,0 +1,281 @@
+package dev.catamaran.tool.upgrade.compose;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.file.Compose;
+import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+
+/** Looks at the engine, the images and the containers. It changes no server. */
+final class ComposeCheck {
+
+    private static final int CONNECT_MS = 3_000;
+
+    private final Compose compose;
+    private final ComposeModel model;
+    private final List<Container> containers;
+    private final String salt = UUID.randomUUID().toString();
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
+
+    /** The containers are all those of the engine. */
+    ComposeCheck(Compose compose, ComposeModel model, List<Container> containers) {
+        this.compose = compose;
+        this.model = model;
+        this.containers = containers;
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    List<String> notes() {
+        return notes;
+    }
+
+    /** The settings of the nodes that could be read, by address. */
+    Map<String, ContainerSettings> settings() {
+        return settings;
+    }
+
+    /** The driver mounts its own files and connects to containers, so the engine must be local. */
+    static Optional<Finding> remoteEngine() throws IOException, InterruptedException {
+        return Docker.endpoint().startsWith("unix://")
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                "",
+                                "engine",
+                                "docker is set to an engine on another machine",
+                                "run the driver on that machine"));
+    }
+
+    static Finding unreadable(IOException failure) {
+        return new Finding(
+                "",
+                "compose",
+                String.valueOf(failure.getMessage()),
+                "make docker ps and docker compose config work for this user and these files");
+    }
+
+    void engineAndImages() throws IOException, InterruptedException {
+        findings.addAll(ComposeFindings.ofEngine(containers));
+        if (isUsable(compose.image())) {
+            try {
+                Docker.shellIn(compose.image()).text("catamaran --version");
+            } catch (IOException e) {
+                add(
+                        "",
+                        "image",
+                        compose.image() + " does not run Catamaran: " + e.getMessage(),
+                        "name an image that was built from Catamaran's Dockerfile");
+            }
+        }
+        if (isUsable(compose.nacos2Image())) {
+            try {
+                Docker.shellIn(compose.nacos2Image()).nacos2Version();
+            } catch (IOException e) {
+                add(
+                        "",
+                        "image",
+                        compose.nacos2Image() + " cannot be used: " + e.getMessage(),
+                        "name an image of Nacos 2.3 to 2.5");
+            }
+        }
+    }
+
+    private boolean isUsable(String image) throws IOException, InterruptedException {
+        if (ImageName.floats(image)) {
+            add(
+                    "",
+                    "floating-image",
+                    image + " may become another release at the next pull",
+                    "name the image with a version as its tag, or with a digest");
+            return false;
+        }
+        if (Docker.imageId(image).isEmpty()) {
+            add(
+                    "",
+                    "image",
+                    "the engine lacks " + image,
+                    "run docker pull " + image + ", or build it");
+            return false;
+        }
+        return true;
+    }
+
+    /** Checks a node that runs Nacos 1.x, and reads its settings. */
+    void node(String address, String service) throws IOException, InterruptedException {
+        List<Container> own =
+                containers.stream().filter(one -> one.serves(compose.project(), service)).toList();
+        if (own.size() > 1) {
+            add(
+                    address,
+                    "replicas",
+                    "the service %s has %d containers".formatted(service, own.size()),
+                    "give each server a service of its own");
+            return;
+        }
+        if (own.isEmpty() || !own.get(0).isRunning() || model.service(service).isMissingNode()) {
+            add(
+                    address,
+                    "no-container",
+                    "the project %s has no running service %s"
+                            .formatted(compose.project(), service),
+                    "start it, or run catamaran upgrade init again");
+            return;
+        }
+        Container container = own.get(0);
+        Member member = Workspace.member(address);
+        String image = model.service(service).path("image").asString("");
+        findings.addAll(ComposeFindings.ofNode(model, member, container, Docker.imageId(image)));
+        requireReachable(member, container);
+        ports(member, service);
+        if (!model.keepsData(service)) {
+            notes.add(
+                    "%s: its Compose file keeps no data, so the records move to the volume %s."
+                            .formatted(address, model.dataVolume(service)));
+        }
+        try {
+            ContainerSettings read =
+                    ContainerSettings.read(container.shell(), container.started(), member, salt);
+            settings.put(address, read);
+            if (!read.process().version().startsWith("1.")) {
+                add(
+                        address,
+                        "version",
+                        "the container does not run Nacos 1.x",
+                        "see catamaran plan");
+            }
+        } catch (IOException e) {
+            add(
+                    address,
+                    "unreadable-settings",
+                    String.valueOf(e.getMessage()),
+                    "repair that, or " + ComposeFindings.BY_HAND);
+        }
+    }
+
+    private void requireReachable(Member member, Container container) {
+        for (String ip : container.addresses().stream().limit(1).toList()) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(ip, member.port()), CONNECT_MS);
+            } catch (IOException e) {
+                add(
+                        member.toString(),
+                        "unreachable",
+                        "this machine cannot connect to the container at %s:%d: %s"
+                                .formatted(ip, member.port(), e.getMessage()),
+                        "wait until Nacos has started. Docker Desktop and rootless engines hide"
+                                + " containers' addresses, and are not supported");
+            }
+        }
+    }
+
+    private void ports(Member member, String service) {
+        for (JsonNode grpc : model.missingGrpcPorts(service, member.port())) {
+            String port = grpc.path("published").asString("");
+            if (model.publishedPorts().contains(port) || !isFree(Integer.parseInt(port))) {
+                add(
+                        member.toString(),
+                        "port-taken",
+                        "clients of 2.x will call port %s of this machine, which is not free"
+                                .formatted(port),
+                        "free it, or publish port %s of %s elsewhere in the Compose file"
+                                .formatted(grpc.path("target").asString(""), service));
+            } else {
+                notes.add(
+                        "%s: port %s will be published too, for clients of 2.x."
+                                .formatted(member, port));
+            }
+        }
+    }
+
+    private static boolean isFree(int port) {
+        try {
+            new ServerSocket(port).close();
+            return true;
+        } catch (IOException | IllegalArgumentException taken) {
+            return false;
+        }
+    }
+
+    /** The driver's own services must not take the place of the operator's. */
+    void helpers(Optional<Node> companion, Member firstNode) {
+        List<String> names = new ArrayList<>(List.of(Workspace.TRIAL, Workspace.TOOL));
+        for (Node node : companion.stream().toList()) {
+            Member address = Workspace.member(node.address());
+            names.add(address.host());
+            if (address.port() != firstNode.port() || !address.host().matches("[a-z][a-z0-9-]*")) {
+                add(
+                        "",
+                        "companion",
+                        address + " cannot be the companion's address",
+                        "write a new service's name and the port %d".formatted(firstNode.port()));
+            }
+        }
+        names.retainAll(model.serviceNames());
+        names.forEach(
+                name ->
+                        add(
+                                "",
+                                "service-exists",
+                                "the driver adds a service %s, and the project has one"
+                                        .formatted(name),
+                                "remove or rename yours"));
+    }
+
+    /** Checks the database with a node's saved settings. */
+    void database(Workspace workspace, String address) throws IOException, InterruptedException {
+        String version = Docker.shellIn(compose.nacos2Image()).nacos2Version();
+        Output output =
+                Docker.attempt(
+                        workspace.tool(
+                                workspace.service(address),
+                                "schema",
+                                "check",
+                                "--home",
+                                HOME,
+                                "--to",
+                                version,
+                                "--json"));
+        if (!output.out().startsWith("{")) {
+            add(
+                    address,
+                    "node-unusable",
+                    "Catamaran's image fails with the node's settings: " + output.error(),
+                    "repair that");
+            return;
+        }
+        // mere warnings are in the same array, without the name of a check
+        for (JsonNode found : Docker.json(output.out()).path("findings")) {
+            if (found.hasNonNull("check")) {
+                add(
+                        address,
+                        found.path("check").asString(),
+                        found.path("evidence").asString(""),
+                        found.path("remedy").asString(""));
+            }
+        }
+    }
+
+    private void add(String node, String check, String evidence, String remedy) {
+        findings.add(new Finding(node, check, evidence, remedy));
+    }
+}

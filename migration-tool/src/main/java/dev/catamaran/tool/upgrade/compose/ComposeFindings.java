@@ -1,0 +1,188 @@
+package dev.catamaran.tool.upgrade.compose;
+
+import static dev.catamaran.tool.upgrade.compose.ComposeModel.DATA;
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** Decides from a service and its container what would stop the upgrade. Pure. */
+final class ComposeFindings {
+
+    static final String BY_HAND =
+            "write the commands yourself: catamaran upgrade init --for compose";
+
+    /** Keys with which a service starts otherwise than the images expect. */
+    private static final List<String> UNSUPPORTED_KEYS =
+            List.of("entrypoint", "command", "network_mode", "read_only", "volumes_from");
+
+    /** Mounts that would hide the next image's programs, or hold a part of the records. */
+    private static final Pattern UNSUPPORTED_MOUNT =
+            Pattern.compile(
+                    "/home|/opt|"
+                            + HOME
+                            + "(/conf|/(bin|target|plugins/peer-finder)(/.*)?|/data/.+)?");
+
+    /** The images of programs that replace or restart other containers by themselves. */
+    private static final Pattern CONTROLLER =
+            Pattern.compile("(.*/)?(watchtower|ouroboros|autoheal|doco-cd)([:@].*)?");
+
+    private final ComposeModel model;
+    private final Member address;
+    private final String service;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private ComposeFindings(ComposeModel model, Member address, String service) {
+        this.model = model;
+        this.address = address;
+        this.service = service;
+    }
+
+    /**
+     * What is wrong with the service of a node that runs Nacos 1.x.
+     *
+     * @param imageId what the image of the Compose file is on this engine
+     */
+    static List<Finding> ofNode(
+            ComposeModel model, Member address, Container container, Optional<String> imageId) {
+        ComposeFindings all = new ComposeFindings(model, address, container.label("service"));
+        all.definition(container);
+        all.image(container, imageId);
+        all.drift(container);
+        return all.findings;
+    }
+
+    static List<Finding> ofEngine(List<Container> containers) {
+        return containers.stream()
+                .filter(one -> one.isRunning() && CONTROLLER.matcher(one.imageName()).matches())
+                .map(
+                        one ->
+                                new Finding(
+                                        "",
+                                        "controller",
+                                        "the container %s (%s) may replace or restart a server during a step"
+                                                .formatted(one.name(), one.imageName()),
+                                        "stop it until the upgrade has ended: docker stop "
+                                                + one.name()))
+                .toList();
+    }
+
+    private void definition(Container container) {
+        JsonNode definition = model.service(service);
+        for (String key : UNSUPPORTED_KEYS) {
+            if (definition.hasNonNull(key)) {
+                add("unsupported", "the service %s sets %s".formatted(service, key), BY_HAND);
+            }
+        }
+        if (!container.json().at("/Config/User").asString("").matches("|(root|0)(:.*)?")) {
+            add("unsupported", service + " does not run as root, as the images do", BY_HAND);
+        }
+        for (String mount : model.mounts(service)) {
+            if (UNSUPPORTED_MOUNT.matcher(mount).matches()) {
+                add(
+                        "unsupported",
+                        "the service %s mounts %s, which the next images cannot share"
+                                .formatted(service, mount),
+                        "mount only data, logs and single files, or " + BY_HAND);
+            }
+        }
+        if (definition.path("volumes").valueStream().anyMatch(ComposeFindings::isDataInMemory)
+                || container.json().at("/HostConfig/Tmpfs").has(DATA)) {
+            add(
+                    "data-volatile",
+                    "%s of %s is in memory, so a stop would lose it".formatted(DATA, service),
+                    "put it on a volume, one server at a time");
+        }
+        boolean fixed =
+                definition
+                        .path("networks")
+                        .valueStream()
+                        .anyMatch(
+                                one ->
+                                        one.path("ipv4_address")
+                                                .asString("")
+                                                .equals(address.host()));
+        if (container.addresses().contains(address.host()) && !fixed) {
+            add(
+                    "address",
+                    "the member list has this address, which a new container may not get",
+                    "write it as ipv4_address of the service " + service);
+        }
+    }
+
+    private static boolean isDataInMemory(JsonNode mount) {
+        return mount.path("type").asString("").equals("tmpfs")
+                && mount.path("target").asString("").startsWith(DATA);
+    }
+
+    private void image(Container container, Optional<String> imageId) {
+        String image = model.service(service).path("image").asString("");
+        String remedy =
+                ("give the running image a tag (docker tag %.19s NAME:VERSION), and write that as"
+                                + " image in the Compose file; no restart is needed")
+                        .formatted(container.imageId());
+        if (ImageName.floats(image)) {
+            add(
+                    "floating-image",
+                    "the image of %s is '%s', so a rollback could start another release"
+                            .formatted(service, image),
+                    remedy);
+        } else if (!imageId.equals(Optional.of(container.imageId()))) {
+            add("file-differs", "%s does not run the image %s".formatted(service, image), remedy);
+        }
+    }
+
+    /** The next containers are made from the file, so it must describe the running one. */
+    private void drift(Container container) {
+        Set<String> differing = new TreeSet<>();
+        Map<String, String> running = container.variables();
+        model.variables(service)
+                .forEach(
+                        (name, value) -> {
+                            if (!value.equals(running.get(name))) {
+                                differing.add("the variable " + name);
+                            }
+                        });
+        List<String> declared = model.mounts(service);
+        for (Container.Mount mount : container.mounts()) {
+            boolean expected =
+                    declared.contains(mount.target())
+                            || mount.isAnonymous()
+                            || mount.volume().equals(model.dataVolume(service))
+                            || model.service(service).has("secrets")
+                            || model.service(service).has("configs");
+            if (!expected) {
+                differing.add("the mount " + mount.target());
+            }
+        }
+        for (JsonNode mount : model.service(service).path("volumes")) {
+            String target = ComposeModel.target(mount);
+            if (container.mounts().stream()
+                    .noneMatch(
+                            one -> one.target().equals(target) && model.mountsSame(mount, one))) {
+                differing.add("the mount " + target);
+            }
+        }
+        if (!differing.isEmpty()) {
+            add(
+                    "file-differs",
+                    "the Compose file and the container %s differ in %s"
+                            .formatted(container.name(), String.join(", ", differing)),
+                    "name every file and export every variable that docker compose up was given,"
+                        + " and take back later edits");
+        }
+    }
+
+    private void add(String check, String evidence, String remedy) {
+        findings.add(new Finding(address.toString(), check, evidence, remedy));
+    }
+}

@@ -1,0 +1,226 @@
+package dev.catamaran.tool.upgrade.compose;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.file.Compose;
+import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Finds the Nacos cluster of a running Compose project, and writes its upgrade file.
+ *
+ * @param files the Compose files, as absolute paths
+ */
+public record ComposeInit(List<Path> files, String image, String nacos2Image) {
+
+    /** An upgrade file, and the addresses of its nodes. */
+    public record Written(String text, List<String> nodes) {}
+
+    /**
+     * Reads the project, and changes nothing.
+     *
+     * @param earlier what the caller has found wrong already
+     * @throws StepFailedException with every reason why there is no file
+     */
+    public Written read(List<Finding> earlier) throws StepFailedException, InterruptedException {
+        List<Finding> findings = new ArrayList<>(earlier);
+        try {
+            Optional<Written> written = read(findings, ComposeCheck.remoteEngine());
+            if (findings.isEmpty()) {
+                return written.orElseThrow();
+            }
+        } catch (IOException e) {
+            findings.add(ComposeCheck.unreadable(e));
+        } catch (InvalidFileException e) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "unsupported",
+                            String.valueOf(e.getMessage()),
+                            ComposeFindings.BY_HAND));
+        }
+        throw StepFailedException.of("no file was written", findings);
+    }
+
+    private Optional<Written> read(List<Finding> findings, Optional<Finding> remote)
+            throws IOException, InterruptedException, InvalidFileException {
+        if (remote.isPresent()) {
+            findings.add(remote.get());
+            return Optional.empty();
+        }
+        List<Container> all = Docker.containers();
+        ComposeModel model = Docker.resolve(project(all), files);
+        List<Container> running =
+                all.stream()
+                        .filter(Container::isRunning)
+                        .filter(
+                                one ->
+                                        model.serviceNames().stream()
+                                                .anyMatch(
+                                                        name -> one.serves(model.project(), name)))
+                        .toList();
+        Map<String, String> services = services(model.project(), running, findings);
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
+        requireAllFiles(running, services, findings);
+        ComposeCheck check =
+                new ComposeCheck(
+                        new Compose(model.project(), List.of(), "", image, nacos2Image, services),
+                        model,
+                        all);
+        check.engineAndImages();
+        for (Map.Entry<String, String> node : services.entrySet()) {
+            check.node(node.getKey(), node.getValue());
+        }
+        findings.addAll(check.findings());
+        // the login and --accept are given later, to upgrade check
+        ContainerSettings.judge(check.settings(), true, Set.of()).findings().stream()
+                .filter(finding -> !finding.check().equals("setting-dropped"))
+                .forEach(findings::add);
+        if (!findings.isEmpty()) {
+            return Optional.empty();
+        }
+        String text =
+                text(
+                        model.project(),
+                        services,
+                        check.settings().values().iterator().next().contextPath());
+        UpgradeFileReader.parse("the new file", text);
+        return Optional.of(new Written(text, List.copyOf(services.keySet())));
+    }
+
+    /** The project may have been named by {@code -p}, which only its containers tell. */
+    private Optional<String> project(List<Container> all) throws IOException {
+        List<String> projects = new ArrayList<>();
+        for (Container container : all) {
+            for (Path file : configFiles(container)) {
+                if (Files.exists(file) && Files.isSameFile(file, files.get(0))) {
+                    projects.add(container.label("project"));
+                }
+            }
+        }
+        return projects.stream().distinct().count() == 1
+                ? Optional.of(projects.get(0))
+                : Optional.empty();
+    }
+
+    private static List<Path> configFiles(Container container) {
+        return Stream.of(container.label("project.config_files").split(",", -1))
+                .filter(name -> !name.isEmpty())
+                .map(Path.of(container.label("project.working_dir"))::resolve)
+                .toList();
+    }
+
+    private void requireAllFiles(
+            List<Container> running, Map<String, String> services, List<Finding> findings) {
+        running.stream()
+                .filter(one -> services.containsValue(one.label("service")))
+                .map(ComposeInit::configFiles)
+                .filter(used -> used.size() > files.size())
+                .findFirst()
+                .ifPresent(
+                        used ->
+                                findings.add(
+                                        new Finding(
+                                                "",
+                                                "file-differs",
+                                                "the servers were started from " + used,
+                                                "name each of these with --compose, in this"
+                                                    + " order")));
+    }
+
+    /** The service of each address in the member list; none if the list is unusable. */
+    static Map<String, String> services(
+            String project, List<Container> running, List<Finding> findings) {
+        List<List<String>> lists =
+                running.stream()
+                        .map(Container::variables)
+                        .filter(variables -> !"standalone".equals(variables.get("MODE")))
+                        .map(variables -> variables.getOrDefault("NACOS_SERVERS", "").strip())
+                        .filter(servers -> !servers.isEmpty())
+                        .map(servers -> Stream.of(servers.split("\\s+")).sorted().toList())
+                        .distinct()
+                        .toList();
+        if (lists.size() != 1 || lists.get(0).size() < 3) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "member-list",
+                            lists.size() > 1
+                                    ? "the containers differ in NACOS_SERVERS"
+                                    : "no running container of the project %s lists three or more servers in NACOS_SERVERS"
+                                            .formatted(project),
+                            "name the Compose file of one running cluster; for a single server, see"
+                                    + " catamaran plan"));
+            return Map.of();
+        }
+        Map<String, String> services = new LinkedHashMap<>();
+        for (String entry : lists.get(0)) {
+            Optional<Member> member = Member.parse(entry);
+            Optional<Container> container =
+                    member.flatMap(
+                            one ->
+                                    running.stream()
+                                            .filter(other -> other.hosts().contains(one.host()))
+                                            .findFirst());
+            if (container.isPresent()) {
+                services.put(member.orElseThrow().toString(), container.get().label("service"));
+            } else {
+                findings.add(
+                        new Finding(
+                                entry,
+                                "no-container",
+                                "no running container of the project has this name or address",
+                                "start it. If the servers are on several machines or use the"
+                                        + " machine's addresses, "
+                                        + ComposeFindings.BY_HAND));
+            }
+        }
+        return services;
+    }
+
+    private String text(String project, Map<String, String> services, String contextPath)
+            throws IOException {
+        StringBuilder nodes = new StringBuilder();
+        services.forEach(
+                (address, service) ->
+                        nodes.append(
+                                "  - {address: %s, service: %s}\n"
+                                        .formatted(quoted(address), quoted(service))));
+        try (InputStream in =
+                requireNonNull(ComposeInit.class.getResourceAsStream("upgrade.yaml"))) {
+            return new String(in.readAllBytes(), UTF_8)
+                    .formatted(
+                            quoted(project),
+                            quoted(files.stream().map(Path::toString).toList()),
+                            quoted(image),
+                            quoted(nacos2Image),
+                            nodes,
+                            Workspace.member(services.keySet().iterator().next()).port(),
+                            contextPath);
+        }
+    }
+
+    /** JSON is YAML. */
+    private static String quoted(Object value) {
+        return JsonMapper.shared().writeValueAsString(value);
+    }
+}

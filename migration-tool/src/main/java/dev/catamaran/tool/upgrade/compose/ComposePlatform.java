@@ -1,0 +1,469 @@
+package dev.catamaran.tool.upgrade.compose;
+
+import static dev.catamaran.tool.upgrade.compose.ComposeModel.DATA;
+import static dev.catamaran.tool.upgrade.compose.Docker.join;
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Compose;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.node.TrialStart;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+/** The platform {@code compose}. Every command can be repeated. */
+public final class ComposePlatform implements Platform {
+
+    /**
+     * Nacos 1.x closes its port and its raft at once, and then waits half a minute for idle thread
+     * pools. In images up to 1.4.2 it never gets the signal.
+     */
+    private static final String NACOS1_STOP_SECONDS = "3";
+
+    private static final String STOP_SECONDS = "60";
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** Fills the volume from a tar on standard input. What it held before is moved aside. */
+    private static final String FILL_VOLUME =
+            """
+            set -e
+            cd "$1"
+            if [ -n "$(ls -A)" ]; then
+              aside=$(mktemp -d replaced-XXXXXX)
+              find . -mindepth 1 -maxdepth 1 ! -name 'replaced-*' -exec mv -t "$aside" {} +
+            fi
+            tar -x -f - --strip-components=1
+            sync -f .
+            """;
+
+    /** tar ends with 1 when a file changed while it was read, which a running server's do. */
+    private static final String PACK_HOME =
+            "cd " + HOME + " && { tar -c -f - conf data || [ $? = 1 ]; }";
+
+    private final UpgradeFile file;
+    private final Compose compose;
+    private final Workspace workspace;
+    private final CommandProcess processes;
+    private final Credentials admin;
+    private final Consumer<String> log;
+    private final ContainerAddresses addresses;
+
+    /** A container's restarts mean nothing unless this run started it. */
+    private final Set<String> started = ConcurrentHashMap.newKeySet();
+
+    /** The definitions of the trial service that have served. */
+    private final Set<JsonNode> proved = new HashSet<>();
+
+    /**
+     * Runs nothing yet. From now on, this process resolves the members' names by their containers.
+     *
+     * @param admin the login with which Nacos 2.x is tried
+     */
+    public ComposePlatform(
+            UpgradeFile file, CommandProcess processes, Credentials admin, Consumer<String> log) {
+        this.file = file;
+        this.compose = file.deployment(Compose.class).orElseThrow();
+        this.workspace = new Workspace(processes.directory(), compose, file.companion());
+        this.processes = processes;
+        this.admin = admin;
+        this.log = log;
+        Map<String, String> services = new HashMap<>(Map.of(Workspace.TRIAL, Workspace.TRIAL));
+        compose.services()
+                .forEach((address, name) -> services.put(Workspace.member(address).host(), name));
+        file.companion()
+                .map(companion -> workspace.service(companion.address()))
+                .ifPresent(name -> services.putIfAbsent(name, name));
+        this.addresses = new ContainerAddresses(compose.project(), services);
+        HostNames.askFirst(addresses);
+    }
+
+    @Override
+    public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
+            throws InterruptedException {
+        try {
+            Optional<Finding> remote = ComposeCheck.remoteEngine();
+            return remote.isPresent()
+                    ? CheckResult.of(List.of(remote.get()))
+                    : checkAndSave(cluster.running(Software.NACOS_1), accepted);
+        } catch (IOException e) {
+            return CheckResult.of(List.of(ComposeCheck.unreadable(e)));
+        }
+    }
+
+    private CheckResult checkAndSave(List<String> onNacos1, Set<String> accepted)
+            throws IOException, InterruptedException {
+        ComposeModel model = Docker.resolve(Optional.of(compose.project()), workspace.sources());
+        ComposeCheck check = new ComposeCheck(compose, model, Docker.containers());
+        check.engineAndImages();
+        check.helpers(file.companion(), Workspace.member(file.addresses().get(0)));
+        for (String address : onNacos1) {
+            log.accept("  checking " + address);
+            check.node(address, workspace.service(address));
+        }
+        CheckResult settings = ContainerSettings.judge(check.settings(), !admin.isNone(), accepted);
+        // a faulty reading must not replace the one that the members were started from
+        boolean sound =
+                check.findings().isEmpty()
+                        && check.settings().values().stream()
+                                .allMatch(one -> one.report().findings().isEmpty());
+        if (sound && !onNacos1.isEmpty()) {
+            workspace.save(model);
+            for (Map.Entry<String, ContainerSettings> node : check.settings().entrySet()) {
+                workspace.save(workspace.service(node.getKey()), node.getValue());
+            }
+            check.database(workspace, onNacos1.get(0));
+        }
+        return new CheckResult(check.findings(), check.notes()).and(settings);
+    }
+
+    @Override
+    public void run(CommandName name, String address)
+            throws StepFailedException, InterruptedException {
+        try {
+            new Action(name, address, workspace.service(address)).run();
+            started.add(name.key() + " " + address);
+        } catch (IOException e) {
+            throw new StepFailedException(
+                    "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
+        } finally {
+            addresses.forget();
+        }
+    }
+
+    private Optional<Container> container(String service) throws IOException, InterruptedException {
+        List<Container> found =
+                Docker.containersOf(compose.project()).stream()
+                        .filter(one -> one.serves(compose.project(), service))
+                        .toList();
+        if (found.size() > 1) {
+            throw new IOException(
+                    "the service %s has the containers %s. Remove the one that was never started"
+                            .formatted(service, found));
+        }
+        return found.stream().findFirst();
+    }
+
+    /** One command for one service. */
+    private final class Action {
+
+        private final CommandName name;
+        private final String address;
+        private final String service;
+
+        Action(CommandName name, String address, String service) {
+            this.name = name;
+            this.address = address;
+            this.service = service;
+        }
+
+        void run() throws IOException, StepFailedException, InterruptedException {
+            switch (name) {
+                case CHECK_NODE -> {
+                    workspace.settings(service);
+                    execute(
+                            List.of(
+                                    "docker",
+                                    "run",
+                                    "--rm",
+                                    "--network=none",
+                                    compose.image(),
+                                    "--version"));
+                }
+                case BACKUP_DATABASE -> {
+                    workspace.backups();
+                    String dump = Workspace.MOUNTED + "/backup/" + stamped("database", ".sql");
+                    execute(
+                            workspace.tool(
+                                    service, "schema", "dump", "--home", HOME, "--out", dump));
+                }
+                case SCHEMA -> {
+                    String version = Docker.shellIn(compose.nacos2Image()).nacos2Version();
+                    execute(
+                            workspace.tool(
+                                    service,
+                                    "schema",
+                                    "apply",
+                                    "--home",
+                                    HOME,
+                                    "--to",
+                                    version,
+                                    "--journal",
+                                    Workspace.MOUNTED + "/journal"));
+                }
+                case START_COMPANION ->
+                        up(
+                                workspace.composeHelpers(
+                                        workspace.service(file.addresses().get(0))),
+                                service);
+                case STOP_COMPANION -> remove(service);
+                case PROVE_NACOS2 -> prove();
+                case BACKUP_RUNNING ->
+                        existing()
+                                .shell()
+                                .save(
+                                        PACK_HOME,
+                                        workspace
+                                                .backups()
+                                                .resolve(stamped(service + "-running", ".tar")));
+                case STOP_NACOS1 -> stop(NACOS1_STOP_SECONDS);
+                case STOP_CATAMARAN, STOP_NACOS2 -> stop(STOP_SECONDS);
+                case PREPARE_CATAMARAN -> {
+                    keepData(Stage.CATAMARAN);
+                    // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
+                    if (workspace.settings(service).process().version().startsWith("1.3.")) {
+                        onHome("for-catamaran");
+                    }
+                }
+                case START_CATAMARAN -> start(Stage.CATAMARAN);
+                case START_NACOS2 -> start(Stage.NACOS2);
+                case PACK_RECORDS -> onHome("pack");
+                case UNPACK_RECORDS -> onHome("unpack");
+                case PREPARE_NACOS1 -> onHome("for-nacos1");
+                case START_NACOS1 -> {
+                    Optional<Container> original = withDataInLayer();
+                    if (original.isPresent()) {
+                        execute(List.of("docker", "start", original.get().id()));
+                    } else {
+                        start(Stage.NACOS1);
+                    }
+                }
+                default -> throw new IllegalArgumentException(name + " is no command of Compose");
+            }
+        }
+
+        private void execute(List<String> command)
+                throws StepFailedException, InterruptedException {
+            processes.run(name, address, List.of(command), CommandProcess.Input.NONE);
+        }
+
+        /** Runs a command that is no part of what {@code pack} or {@code unpack} transfers. */
+        private void prepare(List<String> command, CommandProcess.Input input)
+                throws StepFailedException, InterruptedException {
+            processes.run(CommandName.PREPARE_CATAMARAN, address, List.of(command), input);
+        }
+
+        private Container existing() throws IOException, InterruptedException {
+            return container(service)
+                    .orElseThrow(
+                            () -> new IOException("the service " + service + " has no container"));
+        }
+
+        private void up(List<String> project, String target)
+                throws StepFailedException, InterruptedException {
+            execute(join(project, "up", "--detach", "--no-deps", "--no-build", target));
+        }
+
+        private void start(Stage stage)
+                throws IOException, StepFailedException, InterruptedException {
+            up(workspace.compose(stage), service);
+        }
+
+        private void stop(String seconds)
+                throws IOException, StepFailedException, InterruptedException {
+            Optional<Container> container = container(service);
+            if (container.isPresent()) {
+                execute(List.of("docker", "stop", "-t", seconds, container.get().id()));
+            }
+        }
+
+        private void remove(String helper)
+                throws IOException, StepFailedException, InterruptedException {
+            Optional<Container> container = container(helper);
+            if (container.isPresent()) {
+                execute(List.of("docker", "rm", "--force", "--volumes", container.get().id()));
+            }
+        }
+
+        /** The service's container, if its records would be lost with it. */
+        private Optional<Container> withDataInLayer() throws IOException, InterruptedException {
+            ComposeModel model = workspace.model();
+            return model.keepsData(service)
+                    ? Optional.empty()
+                    : container(service).filter(one -> !one.hasVolume(model.dataVolume(service)));
+        }
+
+        /**
+         * Copies the data of a stopped container that has no volume for it to the backups and to a
+         * volume. Only then is the container replaced, by one of this stage that is not started.
+         */
+        private void keepData(Stage stage)
+                throws IOException, StepFailedException, InterruptedException {
+            Optional<Container> old = withDataInLayer();
+            if (old.isEmpty()) {
+                return;
+            }
+            if (old.get().isRunning()) {
+                throw new IOException(old.get() + " runs again, so its data cannot be copied");
+            }
+            Path copy = workspace.backups().resolve(stamped(service + "-stopped", ".tar"));
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                Docker.stream(List.of("docker", "cp", old.get().id() + ":" + DATA, "-"), out);
+            }
+            prepare(
+                    List.of(
+                            "docker",
+                            "run",
+                            "--rm",
+                            "--interactive",
+                            "--network=none",
+                            "--volume=" + workspace.model().dataVolume(service) + ":" + DATA,
+                            "--entrypoint=sh",
+                            compose.image(),
+                            "-c",
+                            FILL_VOLUME,
+                            "sh",
+                            DATA),
+                    out -> Files.copy(copy, out));
+            create(stage);
+        }
+
+        private void create(Stage stage)
+                throws IOException, StepFailedException, InterruptedException {
+            prepare(
+                    join(
+                            workspace.compose(stage),
+                            "up",
+                            "--no-start",
+                            "--no-deps",
+                            "--no-build",
+                            service),
+                    CommandProcess.Input.NONE);
+        }
+
+        /** Runs an action of {@code upgrade home} on the data of the stopped container. */
+        private void onHome(String action)
+                throws IOException, StepFailedException, InterruptedException {
+            keepData(Stage.NACOS1);
+            if (container(service).isEmpty()) {
+                create(Stage.NACOS1);
+            }
+            execute(
+                    List.of(
+                            "docker",
+                            "run",
+                            "--rm",
+                            "--interactive",
+                            "--network=none",
+                            "--log-driver=none",
+                            "--volumes-from=" + existing().id(),
+                            compose.image(),
+                            "upgrade",
+                            "home",
+                            action,
+                            HOME));
+        }
+
+        private void prove() throws IOException, StepFailedException, InterruptedException {
+            JsonNode definition = workspace.helpers(service).service(Workspace.TRIAL);
+            if (proved.contains(definition)) {
+                log.accept("  its Nacos 2.x is set up exactly like one that has served");
+                return;
+            }
+            remove(Workspace.TRIAL);
+            up(workspace.composeHelpers(service), Workspace.TRIAL);
+            addresses.forget();
+            try {
+                exerciseTrial();
+                proved.add(definition);
+            } catch (IOException e) {
+                Optional<Container> trial = container(Workspace.TRIAL);
+                throw new StepFailedException(
+                        "Nacos 2.x with the settings of %s: %s. Its log:\n%s"
+                                .formatted(
+                                        address,
+                                        e.getMessage(),
+                                        trial.isPresent() ? Docker.logTail(trial.get()) : ""));
+            } finally {
+                remove(Workspace.TRIAL);
+            }
+        }
+
+        private void exerciseTrial() throws IOException, InterruptedException {
+            Member node = Workspace.member(address);
+            ServerAddress trial =
+                    new ServerAddress(
+                            "http://" + Workspace.TRIAL + ":" + node.port(), file.contextPath());
+            long deadline = Ticker.SYSTEM.nowMs() + file.times().start().toMillis();
+            while (!TrialStart.isReady(trial)) {
+                if (container(Workspace.TRIAL).map(Container::hasEnded).orElse(true)) {
+                    throw new IOException("it did not start");
+                }
+                if (Ticker.SYSTEM.nowMs() > deadline) {
+                    throw new IOException("it was not ready within timeouts.start");
+                }
+                Ticker.SYSTEM.pause(POLL);
+            }
+            boolean logins = workspace.settings(service).report().logins();
+            TrialStart.exercise(trial, logins ? admin : Credentials.NONE, node);
+        }
+    }
+
+    private static String stamped(String name, String ending) {
+        return name + "-" + Instant.now().toString().replaceAll("[-:]|\\.\\d+", "") + ending;
+    }
+
+    @Override
+    public Optional<String> logIfEnded(CommandName start, String address)
+            throws InterruptedException {
+        if (!started.contains(start.key() + " " + address)) {
+            return Optional.empty();
+        }
+        try {
+            Optional<Container> ended =
+                    container(workspace.service(address)).filter(Container::hasEnded);
+            return ended.isPresent() ? Optional.of(Docker.logTail(ended.get())) : Optional.empty();
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<String> leftBehind(boolean upgraded) {
+        String folder =
+                "%s holds the saved settings with their secrets, and in backup/ the database's dump and each server's data."
+                        .formatted(workspace.folder());
+        Path source = workspace.sources().get(0);
+        String next;
+        if (upgraded) {
+            next =
+                    "Use %s in place of %s from now on: docker compose up on the old file would start Nacos 1.x again."
+                            .formatted(workspace.file(Stage.NACOS2), source);
+        } else if (Files.exists(workspace.file(Stage.CATAMARAN))) {
+            next =
+                    "Do not run docker compose up on %s: it would start Nacos 1.x, and without a volume for data if it names none. After a rollback, use %s in its place."
+                            .formatted(source, workspace.file(Stage.NACOS1));
+        } else {
+            return List.of(folder);
+        }
+        // the operator must see this even without opening the report
+        log.accept(next);
+        return List.of(folder, next);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.catamaran.tool.upgrade.compose;
+
+import dev.catamaran.tool.upgrade.container.ContainerShell;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** A container, as {@code docker inspect} describes it. Its variables hold secrets. */
+record Container(JsonNode json) {
+
+    /**
+     * A volume or bind mount.
+     *
+     * @param volume the volume's name; empty for a bind mount
+     */
+    record Mount(String target, String source, String volume) {
+
+        boolean isAnonymous() {
+            return volume.matches("[0-9a-f]{64}");
+        }
+    }
+
+    String id() {
+        return json.path("Id").asString("");
+    }
+
+    String name() {
+        return json.path("Name").asString("").replaceFirst("^/", "");
+    }
+
+    String imageName() {
+        return json.at("/Config/Image").asString("");
+    }
+
+    String imageId() {
+        return json.path("Image").asString("");
+    }
+
+    /** The value of a label of Compose, such as {@code service}; empty if it has none. */
+    String label(String key) {
+        return json.at("/Config/Labels").path("com.docker.compose." + key).asString("");
+    }
+
+    /** Whether it is the container of a service, and not one of {@code docker compose run}. */
+    boolean serves(String project, String service) {
+        return label("project").equals(project)
+                && label("service").equals(service)
+                && !label("oneoff").equals("True");
+    }
+
+    boolean isRunning() {
+        return json.at("/State/Status").asString("").equals("running");
+    }
+
+    /** Whether its process has ended since it was started, even if Docker started it again. */
+    boolean hasEnded() {
+        return !isRunning() || json.path("RestartCount").asInt(0) > 0;
+    }
+
+    Instant started() {
+        return Instant.parse(json.at("/State/StartedAt").asString(""));
+    }
+
+    Map<String, String> variables() {
+        Map<String, String> variables = new HashMap<>();
+        for (JsonNode variable : json.at("/Config/Env")) {
+            String[] pair = variable.asString("").split("=", 2);
+            if (pair.length == 2) {
+                variables.put(pair[0], pair[1]);
+            }
+        }
+        return variables;
+    }
+
+    List<Mount> mounts() {
+        return json.path("Mounts")
+                .valueStream()
+                .map(
+                        mount ->
+                                new Mount(
+                                        mount.path("Destination").asString(""),
+                                        mount.path("Source").asString(""),
+                                        mount.path("Name").asString("")))
+                .toList();
+    }
+
+    boolean hasVolume(String name) {
+        return mounts().stream().anyMatch(mount -> mount.volume().equals(name));
+    }
+
+    /** Its IPv4 addresses; none unless it runs. */
+    List<String> addresses() {
+        return json.at("/NetworkSettings/Networks")
+                .valueStream()
+                .map(network -> network.path("IPAddress").asString(""))
+                .filter(address -> !address.isEmpty())
+                .toList();
+    }
+
+    /** The names and addresses by which other containers reach it. */
+    List<String> hosts() {
+        List<String> hosts = new ArrayList<>(addresses());
+        hosts.addAll(List.of(name(), label("service"), json.at("/Config/Hostname").asString("")));
+        for (JsonNode network : json.at("/NetworkSettings/Networks")) {
+            network.path("Aliases").forEach(alias -> hosts.add(alias.asString("")));
+        }
+        return hosts;
+    }
+
+    ContainerShell shell() {
+        return Docker.shell(List.of("docker", "exec", id()));
+    }
+
+    /** A line of its log without the secrets of its variables, or others that have a name. */
+    String redact(String line) {
+        String text = line;
+        for (Map.Entry<String, String> variable : variables().entrySet()) {
+            // replacing a password as short as "nacos" would show where it is a word of the log
+            if (variable.getKey().matches(".*(PASSWORD|TOKEN|IDENTITY_VALUE)")
+                    && variable.getValue().length() >= 8) {
+                text = text.replace(variable.getValue(), "***");
+            }
+        }
+        return text.replaceAll("(?i)((password|secret|token|identity)[\\w.-]*=)[^ &]+", "$1***");
+    }
+
+    @Override
+    public String toString() {
+        return name();
+    }
+}
