@@ -193,7 +193,8 @@ final class WholeRequestChannel extends NioChannel implements CallerConnection {
     private int receive(WholeRequestProcessor reader) throws IOException {
         ByteBuffer scratch = reader.scratch();
         int count = socket.read(scratch);
-        received.append(scratch.array(), scratch.arrayOffset(), scratch.position());
+        int start = scratch.arrayOffset();
+        received.append(scratch.array(), start, start + scratch.position());
         return count;
     }
 
