@@ -110,19 +110,17 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String nacos2Image;
 
     @Mixin private ComposeOptions compose;
-    @Mixin private KubernetesOptions kubernetes;
     @Mixin private AdminLogin login;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (compose.given() || kubernetes.given() || image != null || nacos2Image != null) {
+        if (compose.given() || image != null || nacos2Image != null) {
             return initContainers();
         }
         if (member.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "Missing required option: '--member=ADDRESS', or else --compose or"
-                            + " --statefulset");
+                    "Missing required option: '--member=ADDRESS', or else --compose");
         }
         if ((ssh == null) != (nacos2 == null)
                 || (ssh == null ? sshConfig != null : example != null)) {
@@ -184,18 +182,15 @@ final class UpgradeInitCommand implements Callable<Integer> {
                         || ssh != null
                         || nacos2 != null
                         || sshConfig != null;
-        if (forHosts
-                || compose.given() == kubernetes.given()
-                || image == null
-                || nacos2Image == null) {
+        if (forHosts || !compose.given() || image == null || nacos2Image == null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "For containers give --image, --nacos2-image and either --compose or"
-                            + " --statefulset, without --member, --for, --ssh or --nacos2");
+                    "For containers give --image, --nacos2-image and --compose, without --member,"
+                            + " --for, --ssh or --nacos2");
         }
         InitRequest request =
                 new InitRequest(spec, out, json, login.credentials(spec), image, nacos2Image);
-        return compose.given() ? compose.init(request) : kubernetes.init(request);
+        return compose.init(request);
     }
 
     private record Listing(List<Member> members, String contextPath) {}

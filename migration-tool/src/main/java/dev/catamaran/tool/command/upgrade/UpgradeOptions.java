@@ -7,7 +7,6 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
-import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.hosts.HostsPlatform;
@@ -67,9 +66,6 @@ final class UpgradeOptions {
         Platform platform(Path folder) {
             if (file.deployment(Compose.class).isPresent()) {
                 return ComposeOptions.platform(this, folder);
-            }
-            if (file.deployment(Kubernetes.class).isPresent()) {
-                return KubernetesOptions.platform(this, folder);
             }
             return file.hosts().isPresent()
                     ? new HostsPlatform(

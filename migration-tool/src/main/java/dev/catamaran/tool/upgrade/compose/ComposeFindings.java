@@ -178,7 +178,7 @@ final class ComposeFindings {
                     "the Compose file and the container %s differ in %s"
                             .formatted(container.name(), String.join(", ", differing)),
                     "name every file and export every variable that docker compose up was given,"
-                        + " and take back later edits");
+                            + " and take back later edits");
         }
     }
 

@@ -144,7 +144,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image) {
                                                 "file-differs",
                                                 "the servers were started from " + used,
                                                 "name each of these with --compose, in this"
-                                                    + " order")));
+                                                        + " order")));
     }
 
     /** The service of each address in the member list; none if the list is unusable. */
