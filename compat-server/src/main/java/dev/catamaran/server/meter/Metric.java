@@ -72,7 +72,9 @@ public enum Metric {
     WAY_BACK_AGE_SECONDS("way_back_age_seconds", Type.GAUGE, "Time since that was last so"),
     WAY_BACK_RECORDS("way_back_records", Type.GAUGE, "Records that it would have to hold"),
     WAY_BACK_VERIFIED_RECORDS(
-            "way_back_verified_records", Type.GAUGE, "Those records that were found unchanged"),
+            "way_back_verified_records",
+            Type.GAUGE,
+            "Records of them that are there to the letter"),
 
     COPIES_DIFFERING(
             "copies_differing",

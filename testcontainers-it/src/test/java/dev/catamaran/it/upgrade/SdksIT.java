@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -305,7 +306,7 @@ class SdksIT {
                 "DELETE",
                 "/v1/auth/permissions",
                 Map.of("role", "readers", "resource", ":*:*", "action", "r"));
-        Map<String, Long> lastServed = new ConcurrentHashMap<>();
+        Map<String, Long> lastServed = new TreeMap<>();
         while (currentTimeMillis() < changed + RECHECK.toMillis() * 2 + 2_000) {
             long asked = currentTimeMillis() - changed;
             if (!statuses(oldPassword).stream().allMatch(status -> status == 403)) {

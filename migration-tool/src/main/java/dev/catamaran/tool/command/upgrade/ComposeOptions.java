@@ -25,8 +25,8 @@ final class ComposeOptions {
             names = "--compose",
             paramLabel = "FILE",
             description =
-                    "The Compose file of a cluster that runs on this machine; may be repeated, like"
-                            + " docker compose -f.")
+                    "Experimental: the Compose file of a cluster that runs on this machine; may be"
+                            + " repeated, like docker compose -f.")
     private List<Path> files = new ArrayList<>();
 
     /** Whether {@code upgrade init} was asked for this platform. */
