@@ -9,26 +9,37 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
-/** Builds the released commit from this repository's history, once for each checkout. */
-final class ReleasedBuild {
-
-    private static final String COMMIT = "afc42f01";
-
-    /** System property: a built checkout of that commit, to be used instead. */
-    private static final String PROPERTY = "catamaran.it.released";
+/** The released commits. Each is built from this repository's history, once for each checkout. */
+enum ReleasedBuild {
+    FIRST("afc42f01", "catamaran.it.released"),
+    SECOND("6cde4387", "catamaran.it.released-6cde4387");
 
     private static final long LIMIT_MINUTES = 30;
 
-    private ReleasedBuild() {}
+    private final String commit;
+
+    /** System property: a built checkout of the commit, to be used instead. */
+    private final String property;
+
+    ReleasedBuild(String commit, String property) {
+        this.commit = commit;
+        this.property = property;
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
 
     /** The released build; aborts the test in a clone that lacks the commit. */
-    static Distribution get() throws IOException, InterruptedException {
-        Witness.part("catamaran " + COMMIT);
-        String given = System.getProperty(PROPERTY, "");
+    Distribution get() throws IOException, InterruptedException {
+        Witness.part("catamaran " + commit);
+        String given = System.getProperty(property, "");
         if (!given.isEmpty()) {
             return Distribution.at(Path.of(given));
         }
-        Path checkout = Files.createDirectories(Path.of("target/released").toAbsolutePath());
+        Path checkout =
+                Files.createDirectories(Path.of("target/released-" + commit).toAbsolutePath());
         Path built = checkout.resolve("built");
         if (!Files.exists(built)) {
             build(checkout);
@@ -37,15 +48,15 @@ final class ReleasedBuild {
         return Distribution.at(checkout);
     }
 
-    private static void build(Path checkout) throws IOException, InterruptedException {
-        Path log = checkout.resolveSibling("released.log");
-        Path zip = checkout.resolveSibling("released.zip");
+    private void build(Path checkout) throws IOException, InterruptedException {
+        Path log = checkout.resolveSibling("released-" + commit + ".log");
+        Path zip = checkout.resolveSibling("released-" + commit + ".zip");
         try {
-            run(Distribution.here().root(), log, "git", "archive", "--output=" + zip, COMMIT);
+            run(Distribution.here().root(), log, "git", "archive", "--output=" + zip, commit);
         } catch (IOException e) {
             String reason =
                     "git cannot read commit %s; run git fetch --unshallow or set -D%s: %s"
-                            .formatted(COMMIT, PROPERTY, e.getMessage());
+                            .formatted(commit, property, e.getMessage());
             System.err.println("NOT RUN, " + reason);
             Assumptions.abort(reason);
         }

@@ -24,14 +24,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Today's build runs beside the released one and keeps its interface. Additions are allowed. */
+/** Today's build runs beside each released one and keeps its interface. Additions are allowed. */
 @InSuite(Suite.RELEASED_INTERFACE)
 @Tag("full")
 class ReleasedBuildIT {
@@ -45,9 +45,10 @@ class ReleasedBuildIT {
 
     @TempDir Path folder;
 
-    @Test
-    void aReleasedMemberAndTwoOfTodayLoseNothingInAnyPhase() throws Exception {
-        CatamaranServer released = new CatamaranServer(ReleasedBuild.get().server(), List.of());
+    @ParameterizedTest
+    @EnumSource
+    void aReleasedMemberAndTwoOfTodayLoseNothingInAnyPhase(ReleasedBuild release) throws Exception {
+        CatamaranServer released = new CatamaranServer(release.get().server(), List.of());
         CatamaranServer today = new CatamaranServer(Distribution.here().server(), List.of());
         try (ServerCluster cluster = ClusterPlan.of(List.of(released, today, today)).prepare();
                 MemberApi api = new MemberApi();
@@ -94,9 +95,11 @@ class ReleasedBuildIT {
                                         .contains("\"code\":200"));
     }
 
-    @Test
-    void everythingThatTheReleasedBuildDeclaresIsStillDeclared() throws Exception {
-        try (DeclaredInterface released = new DeclaredInterface(ReleasedBuild.get());
+    @ParameterizedTest
+    @EnumSource
+    void everythingThatTheReleasedBuildDeclaresIsStillDeclared(ReleasedBuild release)
+            throws Exception {
+        try (DeclaredInterface released = new DeclaredInterface(release.get());
                 DeclaredInterface today = new DeclaredInterface(Distribution.here())) {
             SoftAssertions all = new SoftAssertions();
             all.assertThat(missing(released.publicTypes(), today.publicTypes())).isEmpty();
@@ -111,9 +114,10 @@ class ReleasedBuildIT {
 
     /** Both builds run on the same stored home, one after the other. */
     @ParameterizedTest
-    @EnumSource
-    void everyGetRouteKeepsItsStatusFieldsAndMetrics(Home home) throws Exception {
-        Distribution released = ReleasedBuild.get();
+    @CsvSource({"FIRST, LEGACY", "FIRST, JRAFT", "SECOND, LEGACY", "SECOND, JRAFT"})
+    void everyGetRouteKeepsItsStatusFieldsAndMetrics(ReleasedBuild release, Home home)
+            throws Exception {
+        Distribution released = release.get();
         List<String> paths;
         try (DeclaredInterface declared = new DeclaredInterface(released)) {
             paths =
@@ -178,9 +182,10 @@ class ReleasedBuildIT {
                         .toList());
     }
 
-    @Test
-    void theToolKeepsItsExitCodesAndJsonFields() throws Exception {
-        assertThat(missing(outputs(ReleasedBuild.get(), "a"), outputs(Distribution.here(), "b")))
+    @ParameterizedTest
+    @EnumSource
+    void theToolKeepsItsExitCodesAndJsonFields(ReleasedBuild release) throws Exception {
+        assertThat(missing(outputs(release.get(), "a"), outputs(Distribution.here(), "b")))
                 .isEmpty();
     }
 

@@ -6,12 +6,21 @@ import static org.awaitility.Awaitility.await;
 import dev.catamaran.it.StoredFiles.Home;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.server.MariaDb;
+import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.tool.live.admin.ClusterStatus;
 import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Today's server and tool open the files that the released build wrote, and miss nothing. */
+/** Today's server and tool open the files that the released builds wrote, and miss nothing. */
 @InSuite(Suite.RELEASED_INTERFACE)
 class ReleasedFilesIT {
 
@@ -97,6 +106,97 @@ class ReleasedFilesIT {
         tool("rebuild", "apply", stored.path("plan.json"), home, moved);
         tool("rebuild", "verify", home);
         assertThat(stored.read("rebuilt/data/upgrade.state")).contains("member=127.0.0.1\\:4888");
+    }
+
+    @Test
+    void aMemberWithoutAnUpstreamKeepsThePermissionsAndOverridesOfAHome() throws Exception {
+        StoredFiles second = secondRelease();
+        Map<String, String> instance =
+                Map.of("serviceName", "orders", "ip", "127.1.0.1", "port", "8080");
+        try (ServerCluster member = second.memberWithLogins(Distribution.here())) {
+            member.start();
+            NacosApi api = member.node(0).api();
+
+            api.useToken(second.read("answers/writer.token"));
+            await().atMost(MemberCluster.SOON)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> api.send("POST", "/v1/ns/instance", instance).isOk());
+
+            api.useToken(second.read("answers/reader.token"));
+            assertThat(api.send("DELETE", "/v1/ns/instance", instance).status()).isEqualTo(403);
+            await().atMost(MemberCluster.SOON)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(api.get("/v1/ns/instance/list", instance).text())
+                                            .contains("\"weight\":7.0", "\"note\":\"中文\""));
+        }
+    }
+
+    @Test
+    void theToolReadsEveryConfigNamespaceAndUserOfAnExport() throws Exception {
+        StoredFiles second = secondRelease();
+        String export = second.path("configs.jsonl");
+        JsonNode written =
+                lines(second.read("configs.jsonl")).stream()
+                        .filter(line -> line.has("include"))
+                        .findFirst()
+                        .orElseThrow();
+
+        String output = tool("verify", export, export, "--include", "all", "--json");
+
+        JsonNode read =
+                JsonMapper.shared()
+                        .readTree(output.substring(output.indexOf('{')))
+                        .at("/configuration/a");
+        assertThat(read.required("counts")).isEqualTo(written.required("counts"));
+        assertThat(read.required("digest")).isEqualTo(written.required("digest"));
+    }
+
+    @Test
+    void schemaAcceptsTheTablesThatItAddedAndGoesOnFromThem() throws Exception {
+        try (MariaDb database = MariaDb.start()) {
+            Path home = folder.resolve("home");
+            Files.write(
+                    Files.createDirectories(home.resolve("conf")).resolve("application.properties"),
+                    database
+                            .create("nacos", secondRelease().read("database.sql"))
+                            .entrySet()
+                            .stream()
+                            .map(Map.Entry::toString)
+                            .toList());
+            List<String> history = schemaHistory(database);
+            String journal = "--journal=" + folder.resolve("journal");
+
+            tool("schema", "check", "--home=" + home, "--to=2.5.1");
+            tool("schema", "apply", "--home=" + home, "--to=2.5.1", journal);
+            assertThat(schemaHistory(database)).isNotEmpty().isEqualTo(history);
+
+            database.execute("nacos", "DROP TABLE config_info_gray");
+            tool("schema", "apply", "--home=" + home, "--to=2.5.1", journal);
+            tool("schema", "check", "--home=" + home, "--to=2.5.1");
+            assertThat(schemaHistory(database))
+                    .hasSizeGreaterThan(history.size())
+                    .containsSequence(history);
+        }
+    }
+
+    private static List<String> schemaHistory(MariaDb database) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        try (Connection connection = database.connect("nacos");
+                Statement statement = connection.createStatement();
+                ResultSet row =
+                        statement.executeQuery(
+                                "SELECT CONCAT_WS(' ', version, description, success) FROM"
+                                    + " catamaran_config_schema_history ORDER BY installed_rank")) {
+            while (row.next()) {
+                rows.add(row.getString(1));
+            }
+        }
+        return rows;
+    }
+
+    private StoredFiles secondRelease() throws IOException {
+        return StoredFiles.unpack("stored-6cde4387.zip", folder.resolve("second"));
     }
 
     /** Runs the tool, which must succeed, and returns its output. */

@@ -16,7 +16,7 @@ import java.util.List;
 /** An unpacked copy of the files that the released build wrote; see ORIGIN.md beside the zip. */
 record StoredFiles(Path folder) {
 
-    private static final Path ZIP = Path.of("src/test/resources/released/stored.zip");
+    private static final Path ZIPS = Path.of("src/test/resources/released");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     /** A stored home. It belongs to its member's address, so the ports are fixed. */
@@ -44,7 +44,11 @@ record StoredFiles(Path folder) {
     }
 
     static StoredFiles unpack(Path folder) throws IOException {
-        return new StoredFiles(GoldenHomes.unpack(ZIP, folder));
+        return unpack("stored.zip", folder);
+    }
+
+    static StoredFiles unpack(String zip, Path folder) throws IOException {
+        return new StoredFiles(GoldenHomes.unpack(ZIPS.resolve(zip), folder));
     }
 
     /** The absolute path of an entry, as an argument for the tool. */
@@ -59,12 +63,26 @@ record StoredFiles(Path folder) {
     /** A lone member of the given build on a stored home, not yet started. */
     ServerCluster member(Distribution build, Home home) throws IOException {
         // nothing listens at the stored instances, so health checks would change the records
-        CatamaranServer server =
-                new CatamaranServer(build.server(), List.of())
-                        .setting("catamaran.health-checks", "off");
+        return member(build, home.stack, home.address, "catamaran.health-checks", "off");
+    }
+
+    /** The member on the home with logins of the second release; its upstream never answers. */
+    ServerCluster memberWithLogins(Distribution build) throws IOException {
+        return member(
+                build,
+                "logins",
+                "127.0.0.1:4858",
+                "catamaran.config.upstream",
+                "http://127.0.0.1:9");
+    }
+
+    private ServerCluster member(
+            Distribution build, String home, String address, String key, String value)
+            throws IOException {
+        CatamaranServer server = new CatamaranServer(build.server(), List.of()).setting(key, value);
         return ClusterPlan.of(server, 1)
-                .onHomes(List.of(folder.resolve(home.stack)))
-                .at(List.of(home.address))
+                .onHomes(List.of(folder.resolve(home)))
+                .at(List.of(address))
                 .prepare();
     }
 }
