@@ -78,6 +78,16 @@ class LauncherTest {
     }
 
     @Test
+    void theToolGetsThePropertiesButNotTheFlagsOfAMember() throws Exception {
+        built();
+        script("jdk/bin/java", "#!/bin/sh\necho \"$@\"\n");
+
+        assertThat(run("doctor", "CATAMARAN_JAVA_OPTS=-Xmx1m -Da=b -Dc=*").succeeded())
+                .contains("-Da=b -Dc=*")
+                .doesNotContain("-Xmx1m");
+    }
+
+    @Test
     void aReadOnlyCopyRunsItsBuildAlthoughSourcesLookNewer() throws Exception {
         built();
         file("checkout/compat-server/src/main/A.java", "");
