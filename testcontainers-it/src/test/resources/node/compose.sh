@@ -1,6 +1,6 @@
 #!/bin/bash
 # Starts an example cluster of nacos-docker on a Docker engine of node.sh, in DIR/node. The example
-# gets other images, smaller heaps, logins and a form size of 10 MB.
+# gets other images, smaller heaps, logins, the Prometheus route and a form size of 10 MB.
 #
 #   compose.sh DIR EXAMPLE CACHE CHECKOUT NACOS_DOCKER NACOS1 NACOS2 JAVA8 JAVA17 MYSQL
 #
@@ -12,6 +12,7 @@ set -euo pipefail
 
 PASSWORD_HASH='$2a$04$abcdefghijklmnopqrstuuobFaEJANklW4I6zZpcLRbXjrME4Qa2m'
 FORM_SIZE=server.tomcat.max-http-form-post-size=10MB
+METRICS=management.endpoints.web.exposure.include=prometheus
 
 [ $# = 10 ] || { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
 here=$(dirname "$(realpath "$0")")
@@ -58,7 +59,7 @@ copy_example() {
     if grep -q custom.properties "$file"; then
         printf '\n%s\n' "$FORM_SIZE" >>"$dir/project/example/init.d/custom.properties"
     else
-        printf '\n%s\n' "JAVA_OPT=-D$FORM_SIZE" >>"$dir/project/env/nacos-$example.env"
+        printf '\n%s\n' "JAVA_OPT=-D$FORM_SIZE -D$METRICS" >>"$dir/project/env/nacos-$example.env"
     fi
 }
 

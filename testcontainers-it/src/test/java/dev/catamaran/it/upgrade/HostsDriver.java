@@ -11,12 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The command line of the release archive, run by the operator of {@link Hosts}. */
+/** The command line of the release archive, run by the operator of a {@link ClusterRun}. */
 final class HostsDriver {
 
     static final String FILE = "upgrade.yaml";
 
+    private static final int KILLED = 128 + 9;
     private static final String SOAK = "1m";
     private static final Duration LIMIT = Duration.ofMinutes(60);
 
@@ -25,16 +29,20 @@ final class HostsDriver {
         void look(Tool running) throws IOException;
     }
 
-    private final Hosts hosts;
+    private final Function<List<String>, ProcessBuilder> asOperator;
     private final Path release;
     private final Path folder;
     private final Map<String, String> environment;
     private final Consumer<String> notes;
     private int commands;
 
-    HostsDriver(Hosts hosts, Path runFolder, boolean logins, Consumer<String> notes)
+    HostsDriver(
+            Function<List<String>, ProcessBuilder> asOperator,
+            Path runFolder,
+            boolean logins,
+            Consumer<String> notes)
             throws IOException {
-        this.hosts = hosts;
+        this.asOperator = asOperator;
         this.release = Files.createDirectories(runFolder.resolve("release"));
         this.folder = Files.createDirectories(runFolder.resolve("driver"));
         this.notes = notes;
@@ -60,15 +68,11 @@ final class HostsDriver {
     }
 
     /** Writes the file with {@code upgrade init}, and shortens its soak. */
-    void init(Path nacos2) throws IOException {
+    void init(String... options) throws IOException {
         expect(
                 0,
-                "upgrade",
-                "init",
-                "--member=" + Hosts.SERVERS.get(0),
-                "--ssh=operator",
-                "--ssh-config=" + hosts.sshConfig(),
-                "--nacos2=" + nacos2);
+                Stream.concat(Stream.of("upgrade", "init"), Stream.of(options))
+                        .toArray(String[]::new));
         set("soak", SOAK);
         String settle = System.getProperty("catamaran.it.settle", "");
         if (!settle.isEmpty()) {
@@ -99,6 +103,18 @@ final class HostsDriver {
         return ended;
     }
 
+    /** Runs a command until its output meets a condition, and ends it as {@code kill -9} does. */
+    void killWhen(Predicate<String> output, String... arguments) throws IOException {
+        Watcher kill =
+                running -> {
+                    if (output.test(running.text())) {
+                        // nsenter stays as the parent of what it starts in a process namespace
+                        running.process().children().forEach(ProcessHandle::destroyForcibly);
+                    }
+                };
+        expect(KILLED, kill, arguments);
+    }
+
     /** Runs a command to its end, with further variables. */
     Tool run(Map<String, String> variables, Watcher watcher, String... arguments)
             throws IOException {
@@ -108,7 +124,8 @@ final class HostsDriver {
         Path out = folder.resolve(name + ".out");
         Path err = folder.resolve(name + ".err");
         ProcessBuilder builder =
-                hosts.asOperator(command)
+                asOperator
+                        .apply(command)
                         .directory(folder.toFile())
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile());

@@ -11,10 +11,15 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The figures of a run on {@link Hosts}, computed from its observations alone. */
+/** The figures of a {@link ClusterRun}, computed from its observations alone. */
 record HostsFigures(List<Observation> observations) {
 
     private static final int EXAMPLES = 8;
+
+    /** The figures of what began at this time or later. */
+    HostsFigures since(long time) {
+        return new HostsFigures(where(one -> one.from() >= time));
+    }
 
     List<Observation> all(Kind kind) {
         return where(one -> one.kind() == kind);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** The archives and programs that a run on {@link Hosts} needs, as system properties name them. */
+/** The archives and programs that a {@link ClusterRun} needs, as system properties name them. */
 record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
 
     private static final String MYSQL = "catamaran.it.mysql";
@@ -17,10 +17,16 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
 
     /** Aborts the test if something is not supplied, and fails it if a supplied path is wrong. */
     static HostsSupplies require(String version) throws IOException {
-        assume(System.getProperty("user.name").equals("root"), "the hosts need root");
-        for (String program : PROGRAMS) {
+        return require(version, PROGRAMS, System.getenv("PATH"));
+    }
+
+    /** The same for a platform that needs other programs, on this search path. */
+    static HostsSupplies require(String version, List<String> programs, String searchPath)
+            throws IOException {
+        assume(System.getProperty("user.name").equals("root"), "the test needs root");
+        for (String program : programs) {
             assume(
-                    Stream.of(System.getenv("PATH").split(":", -1))
+                    Stream.of(searchPath.split(":", -1))
                             .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
                     program + " is not on the PATH");
         }
@@ -51,7 +57,7 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         return existing(property, matching.get(0));
     }
 
-    private static Path path(String property, String fallback) throws IOException {
+    static Path path(String property, String fallback) throws IOException {
         String typed = System.getProperty(property, fallback);
         assume(!typed.isBlank(), "-D" + property + " is not set");
         return existing(property, typed);
@@ -68,7 +74,7 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         return path;
     }
 
-    private static Path root() {
+    static Path root() {
         return Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath().normalize();
     }
 

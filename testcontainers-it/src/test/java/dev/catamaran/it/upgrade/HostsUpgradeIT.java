@@ -3,24 +3,19 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
-import dev.catamaran.history.instances.Recording;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.upgrade.HostsRun.Setup;
 import dev.catamaran.it.upgrade.Observation.Kind;
-import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 /**
  * {@code catamaran upgrade} from the release archive, on three systemd hosts with a stock Nacos
@@ -38,7 +33,6 @@ class HostsUpgradeIT {
     private static final String OLD_FORM_SIZE = "server.tomcat.max-http-post-size=10MB";
 
     private static final Duration SETTLE = Duration.ofSeconds(30);
-    private static final Duration UNDO_LIMIT = Duration.ofSeconds(30);
 
     private static Setup stock(String version, String formSize, String... options) {
         List<String> all = new ArrayList<>(List.of(options));
@@ -74,56 +68,27 @@ class HostsUpgradeIT {
                 "1.3.2", stock("1.3.2", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
     }
 
+    private static void init(HostsRun run) throws IOException {
+        run.driver.init(
+                "--member=" + Hosts.SERVERS.get(0),
+                "--ssh=operator",
+                "--ssh-config=" + run.hosts.sshConfig(),
+                "--nacos2=" + run.supplies.nacos2());
+    }
+
     private static void upgrade(HostsRun run) throws IOException {
         List<String> homes = checksums(run);
         run.probe("before");
-        run.driver.init(run.supplies.nacos2());
+        init(run);
         run.driver.expect(0, "upgrade", "check", FILE);
-        AtomicBoolean probed = new AtomicBoolean();
-        Tool driver =
-                run.driver.expect(
-                        0,
-                        running -> {
-                            if (!probed.get() && allInJraft(run.figures())) {
-                                probed.set(true);
-                                run.probe("during");
-                            }
-                        },
-                        "upgrade",
-                        FILE,
-                        "--yes",
-                        "--json");
-        run.probe("after");
-        run.audit();
+        run.upgradeToTheEnd();
 
-        HostsFigures figures = run.figures();
         SoftAssertions softly = run.softly;
         assertEndsOnNacos2(run);
-        assertNothingLost(run);
-        softly.assertThat(probed).as("probed during the upgrade").isTrue();
-        softly.assertThat(figures.failed(Kind.PROBE)).as("failed probes").isEmpty();
-        softly.assertThat(figures.incompleteAtMembers().size())
-                .as("polls of members that lacked a live instance")
-                .isZero();
-        softly.assertThat(figures.instanceSecondsMissingPer100())
-                .as("the consumer's instance-seconds missing per 100 steady instances")
-                .isLessThanOrEqualTo(5);
-        softly.assertThat(figures.failed(Kind.CONFIG_PUBLISH).size())
-                .as("failed config publishes")
-                .isZero();
-        softly.assertThat(figures.longestWriteOutageSeconds())
-                .as("seconds of failing persistent writes in a row")
-                .isLessThanOrEqualTo(15);
-        softly.assertThat(driver.text().contains("undoing")).as("a step was undone").isFalse();
+        run.assertNothingLost();
+        run.assertUndisturbed(run.figures());
         softly.assertThat(run.nacos1Processes()).as("1.x processes, one per host").hasSize(3);
         softly.assertThat(checksums(run)).as("conf and bin of Nacos 1.x").isEqualTo(homes);
-    }
-
-    private static boolean allInJraft(HostsFigures figures) {
-        return figures.where(one -> one.subject().equals(Phase.JRAFT.name())).stream()
-                .map(Observation::server)
-                .toList()
-                .containsAll(Hosts.SERVERS);
     }
 
     /** Nacos itself rewrites cluster.conf with a dated comment, so only its members count. */
@@ -162,23 +127,13 @@ class HostsUpgradeIT {
         }
     }
 
-    private static void assertNothingLost(HostsRun run) throws IOException {
-        HostsFigures figures = run.figures();
-        run.softly
-                .assertThat(figures.where(one -> one.kind() == Kind.PERSISTENT_WRITE && one.ok()))
-                .as("acknowledged persistent writes")
-                .isNotEmpty();
-        run.softly.assertThat(figures.lostWrites().size()).as("lost persistent writes").isZero();
-        run.softly.assertThat(figures.failed(Kind.CONFIG_DELIVERY)).as("stale listener").isEmpty();
-    }
-
     @Test
     void plantedFaultsAreNamedOrUndone() throws IOException {
         HostsRun.play(
                 "faults",
                 stock("1.4.1", OLD_FORM_SIZE, "logins=file"),
                 run -> {
-                    run.driver.init(run.supplies.nacos2());
+                    init(run);
                     checkNamesABlockedPort(run);
                     run.driver.expect(0, "upgrade", "check", FILE);
                     for (PlantedFault fault : PlantedFault.values()) {
@@ -188,7 +143,7 @@ class HostsUpgradeIT {
                     run.probe("after");
                     run.audit();
                     assertEndsOnNacos2(run);
-                    assertNothingLost(run);
+                    run.assertNothingLost();
                     run.softly.assertThat(run.figures().failed(Kind.PROBE)).as("probes").isEmpty();
                 });
     }
@@ -214,48 +169,14 @@ class HostsUpgradeIT {
     private static void isUndone(HostsRun run, PlantedFault fault) throws IOException {
         run.note("fault: " + fault);
         fault.plant(run.hosts);
-        AtomicLong undoBegan = new AtomicLong(Recording.NEVER);
-        Tool driver =
-                run.driver.expect(
-                        1,
-                        running -> {
-                            if (Files.readString(running.err()).contains("undoing")) {
-                                undoBegan.compareAndSet(
-                                        Recording.NEVER, System.currentTimeMillis());
-                            }
-                        },
-                        "upgrade",
-                        FILE,
-                        "--yes",
-                        "--json");
-        long harmBegan = fault.harmBegan(run.hosts, run.figures());
-        fault.remove(run.hosts);
-
-        SoftAssertions softly = run.softly;
-        softly.assertThat(harmBegan).as("%s took effect", fault).isLessThan(Recording.NEVER);
-        softly.assertThat(undoBegan.get()).as("%s: an undo", fault).isLessThan(Recording.NEVER);
-        if (Math.max(harmBegan, undoBegan.get()) < Recording.NEVER) {
-            Duration delay = Duration.ofMillis(undoBegan.get() - harmBegan);
-            run.note(
-                    "harm at %s, undo %d ms later"
-                            .formatted(Observation.time(harmBegan), delay.toMillis()));
-            softly.assertThat(delay).as("%s: harm to undo", fault).isLessThanOrEqualTo(UNDO_LIMIT);
-        }
-        JsonNode answer = driver.json();
-        softly.assertThat(answer.path("outcome").asString("")).as("%s", fault).isEqualTo("UNDONE");
-        softly.assertThat(answer.path("message").asString(""))
-                .as("%s: the message", fault)
-                .containsPattern(fault.cause);
-        String report =
-                Files.readString(run.driver.folder().resolve(answer.path("report").asString()));
-        Files.writeString(run.driver.folder().resolve("report-" + fault + ".html"), report);
-        softly.assertThat(report.contains("class=\"verdict good\""))
-                .as("%s: the report is green", fault)
-                .isFalse();
-        softly.assertThat(fault.cause.matcher(report).find())
-                .as("%s: the report matches %s", fault, fault.cause)
-                .isTrue();
-        run.audit();
+        run.expectUndo(
+                fault.name(),
+                fault.cause,
+                () -> {
+                    long harmBegan = fault.harmBegan(run.hosts, run.figures());
+                    fault.remove(run.hosts);
+                    return harmBegan;
+                });
     }
 
     @Test
@@ -264,7 +185,7 @@ class HostsUpgradeIT {
                 "rollbacks",
                 stock("1.4.1", OLD_FORM_SIZE, "logins=file"),
                 run -> {
-                    run.driver.init(run.supplies.nacos2());
+                    init(run);
                     for (String step : List.of("catamaran-1", "soak")) {
                         run.driver.expect(0, "upgrade", FILE, "--until", step);
                         run.audit();
@@ -273,7 +194,7 @@ class HostsUpgradeIT {
                         run.audit();
                         assertVersion(run, "1\\.");
                     }
-                    assertNothingLost(run);
+                    run.assertNothingLost();
                     run.softly.assertThat(run.figures().failed(Kind.PROBE)).as("probes").isEmpty();
                 });
     }

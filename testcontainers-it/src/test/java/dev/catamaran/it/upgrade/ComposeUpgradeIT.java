@@ -1,0 +1,198 @@
+package dev.catamaran.it.upgrade;
+
+import static dev.catamaran.it.upgrade.ContainerRun.CATAMARAN_IMAGE;
+import static dev.catamaran.it.upgrade.HostsDriver.FILE;
+import static org.awaitility.Awaitility.await;
+
+import dev.catamaran.history.instances.Recording;
+import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.upgrade.Observation.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * {@code catamaran upgrade} from the release archive, on the example clusters of nacos-docker; see
+ * {@code docs/how-to/test-the-whole-upgrade.md}.
+ */
+@InSuite(Suite.WHOLE_UPGRADE)
+@Tag("full")
+@Tag("alone")
+class ComposeUpgradeIT {
+
+    private static final String VERSION = "1.4.2";
+    private static final List<String> PROGRAMS =
+            List.of(
+                    "dockerd",
+                    "docker",
+                    "docker-compose",
+                    "containerd",
+                    "runc",
+                    "iptables",
+                    "curl");
+
+    private static final List<String> PUBLISHED_PORTS =
+            Stream.of(8848, 8849, 8850).map(port -> ContainerNode.IP + ":" + port).toList();
+    private static final List<String> FIXED_ADDRESSES =
+            Stream.of(10, 11, 12).map(host -> "172.16.238." + host + ":8848").toList();
+
+    private static final String BAD_IMAGE = "localhost/catamaran:wrong-secret";
+
+    /** Its verbs are sound, so that {@code upgrade check} cannot see the fault. */
+    private static final String BUILD_BAD_IMAGE =
+            """
+            DOCKER_BUILDKIT=0 docker build -q --network none -t %s - <<'END'
+            FROM %s
+            RUN sed -i '$i sed s/SecretKey0/MistakeKy0/g $CATAMARAN_SETTINGS >/tmp/settings.json; \
+            export CATAMARAN_SETTINGS=/tmp/settings.json' /home/nacos/bin/docker-startup.sh
+            END
+            """
+                    .formatted(BAD_IMAGE, CATAMARAN_IMAGE);
+
+    @Test
+    void hostNamesWithUndoRollbackAndKill() throws IOException {
+        play(
+                "hostname",
+                PUBLISHED_PORTS,
+                run -> {
+                    undoABadMember(run);
+                    rollBackFromMembers(run);
+                    long from = System.currentTimeMillis();
+                    killWhileAServerIsStopped(run);
+                    run.upgradeToTheEnd();
+                    run.assertVersion(2);
+                    HostsFigures upgrade = run.figures().since(from);
+                    upgrade.summary().forEach(line -> run.note("the upgrade alone: " + line));
+                    run.assertUndisturbed(upgrade);
+                    useTheFinalFile(run);
+                });
+    }
+
+    @Test
+    void fixedAddresses() throws IOException {
+        play(
+                "ip",
+                FIXED_ADDRESSES,
+                run -> {
+                    run.upgradeToTheEnd();
+                    run.assertVersion(2);
+                    run.assertUndisturbed(run.figures());
+                });
+    }
+
+    private static void play(String example, List<String> servers, ContainerRun.Scenario scenario)
+            throws IOException {
+        ContainerRun.play(
+                "compose-" + example,
+                VERSION,
+                PROGRAMS,
+                run -> {
+                    Path file = start(run, example);
+                    run.connect(servers);
+                    run.probe("before");
+                    run.driver.init(
+                            "--compose=" + file,
+                            "--image=" + CATAMARAN_IMAGE,
+                            "--nacos2-image=" + run.nacos2Image());
+                    run.driver.expect(0, "upgrade", "check", FILE);
+                    scenario.play(run);
+                    run.assertNothingLost();
+                    run.softly.assertThat(run.figures().failed(Kind.PROBE)).as("probes").isEmpty();
+                },
+                ComposeUpgradeIT::saveLogs);
+    }
+
+    /** Starts an example, and returns its Compose file. */
+    private static Path start(ContainerRun run, String example) throws IOException {
+        run.note("starting cluster-%s.yaml with Nacos %s".formatted(example, VERSION));
+        Hosts.execute(
+                ContainerNode.script(
+                        "compose.sh",
+                        run.folder,
+                        example,
+                        ContainerRun.IMAGE_CACHE,
+                        HostsSupplies.root(),
+                        run.nacosDocker,
+                        run.supplies.nacos1(),
+                        run.supplies.nacos2(),
+                        run.supplies.java8(),
+                        System.getProperty("java.home"),
+                        run.supplies.mysql()));
+        return run.folder.resolve("project/example/cluster-" + example + ".yaml");
+    }
+
+    private static void saveLogs(ContainerRun run) throws IOException {
+        run.node.shell(
+                """
+                cd '%s'
+                mv ../project/example/cluster-logs/* .
+                for name in $(docker ps --all --format '{{.Names}}'); do
+                    docker logs "$name" >"$name.log" 2>&1
+                done
+                """
+                        .formatted(run.logs()));
+    }
+
+    private static void undoABadMember(ContainerRun run) throws IOException {
+        run.note("fault: a member with a wrong token secret");
+        run.node.shell(BUILD_BAD_IMAGE);
+        Path file = run.driver.folder().resolve(FILE);
+        String sound = Files.readString(file);
+        Files.writeString(file, sound.replace(CATAMARAN_IMAGE, BAD_IMAGE));
+        run.expectUndo(
+                PlantedFault.WRONG_TOKEN_SECRET.name(),
+                PlantedFault.WRONG_TOKEN_SECRET.cause,
+                () ->
+                        run.figures().where(Observation::isListingOfMember).stream()
+                                .mapToLong(Observation::from)
+                                .min()
+                                .orElse(Recording.NEVER));
+        run.assertVersion(1);
+        Files.writeString(file, sound);
+    }
+
+    private static void rollBackFromMembers(ContainerRun run) throws IOException {
+        run.driver.expect(0, "upgrade", FILE, "--until", "jraft");
+        run.audit();
+        run.driver.expect(0, "upgrade", "rollback", FILE);
+        run.probe("after the rollback");
+        run.audit();
+        run.assertVersion(1);
+    }
+
+    private static void killWhileAServerIsStopped(ContainerRun run) throws IOException {
+        Pattern stopped = Pattern.compile("(?s)catamaran-2: .*prepare-catamaran");
+        run.driver.killWhen(stopped.asPredicate(), "upgrade", FILE, "--yes");
+    }
+
+    /** The file must describe what runs, and keep the records when the containers are replaced. */
+    private static void useTheFinalFile(ContainerRun run) throws IOException {
+        Path file = run.driver.folder().resolve(ContainerRun.WORKSPACE + "/compose.nacos2.yaml");
+        String compose = "docker compose --file '" + file + "' ";
+        String list = "docker ps --all --format '{{.Names}} {{.ID}} {{.Image}}' | sort";
+        String before = run.node.shell(list);
+        run.note("docker compose up on the final file");
+        run.node.shell(compose + "up -d");
+        run.softly.assertThat(run.node.shell(list)).as("the containers").isEqualTo(before);
+
+        run.note("replacing all servers at once from the final file");
+        run.node.shell(compose + "up -d --force-recreate --no-deps nacos1 nacos2 nacos3");
+        for (String server : PUBLISHED_PORTS) {
+            String readiness = "http://" + server + "/nacos/v1/console/health/readiness";
+            await(server + " to be ready")
+                    .atMost(Duration.ofMinutes(10))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> run.node.run("curl", "-fsm", "5", readiness));
+        }
+        run.audit();
+        run.assertVersion(2);
+    }
+}

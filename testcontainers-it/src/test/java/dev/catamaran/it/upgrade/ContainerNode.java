@@ -1,0 +1,57 @@
+package dev.catamaran.it.upgrade;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The Docker engine or one-node Kubernetes of {@code node/node.sh}. */
+record ContainerNode(Path folder) implements AutoCloseable {
+
+    static final String IP = "10.244.0.1";
+
+    private static final Path SCRIPTS = Path.of("src/test/resources/node").toAbsolutePath();
+
+    /** Where the node's programs are looked for. */
+    static String searchPath() {
+        String own = System.getenv().getOrDefault("NODE_PROGRAMS", "");
+        return (own.isEmpty() ? "" : own + ":") + System.getenv("PATH") + ":/usr/sbin:/sbin";
+    }
+
+    /** A script of the folder {@code node}, run on this machine. */
+    static ProcessBuilder script(String name, Object... arguments) {
+        List<String> all = new ArrayList<>(List.of(SCRIPTS.resolve(name).toString()));
+        Stream.of(arguments).map(Object::toString).forEach(all::add);
+        return new ProcessBuilder(all);
+    }
+
+    /** A program of this machine, run on the node. */
+    ProcessBuilder command(List<String> command) {
+        ProcessBuilder builder = script("node.sh", "run", folder);
+        builder.command().addAll(command);
+        return builder;
+    }
+
+    /** Runs a program on the node, and returns its output; it must exit with 0. */
+    String run(String... command) throws IOException {
+        return Hosts.execute(command(List.of(command)));
+    }
+
+    /** The same for a shell script. */
+    String shell(String script) throws IOException {
+        return run("sh", "-ec", script);
+    }
+
+    /** Its daemons and the processes of its containers. */
+    Stream<ProcessHandle> processes() throws IOException {
+        String pid = Files.readString(folder.resolve("pid")).strip();
+        return ProcessHandle.of(Long.parseLong(pid)).stream().flatMap(ProcessHandle::descendants);
+    }
+
+    @Override
+    public void close() throws IOException {
+        Hosts.execute(script("node.sh", "down", folder));
+    }
+}
