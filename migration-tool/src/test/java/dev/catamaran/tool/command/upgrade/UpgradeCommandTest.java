@@ -67,6 +67,17 @@ class UpgradeCommandTest {
     }
 
     @Test
+    void initForComposeNeedsAFileAndBothImages() {
+        String compose = "--compose=" + folder.resolve("none.yaml");
+
+        assertThat(run("upgrade", "init", compose, "--image=a:1")).isEqualTo(2);
+        assertThat(said.toString()).contains("--nacos2-image");
+        assertThat(run("upgrade", "init", compose, "--image=a:1", "--nacos2-image=b:2"))
+                .isEqualTo(2);
+        assertThat(said.toString()).contains("none.yaml is not a file");
+    }
+
+    @Test
     void initNamesEveryFaultAtOnce() throws IOException {
         Path file = Files.writeString(folder.resolve("u.yaml"), "mine");
         Path sshConfig = Files.writeString(folder.resolve("ssh_config"), "ProxyCommand false\n");
