@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -52,6 +53,7 @@ final class Watcher implements Observer.Alarm {
     private final Map<String, Long> returnedInStep = new TreeMap<>();
     private List<String> harm = List.of();
     private final Map<String, Duration> longestGaps = new TreeMap<>();
+    private OptionalLong outageSinceMs = OptionalLong.empty();
     private Event lastSample = Event.of(0, Event.Kind.SAMPLE, "");
     private @Nullable Runnable stop;
 
@@ -192,12 +194,10 @@ final class Watcher implements Observer.Alarm {
                 .forEach((instance, awayMs) -> returnedInStep.merge(instance, awayMs, Math::max));
         for (Verdict.Episode episode : verdict.episodes().values()) {
             if (episode.symptom().kind() == Symptom.Kind.FAILED_WRITE) {
-                longestGaps.merge(
-                        episode.symptom().subject(),
-                        episode.length(),
-                        (one, other) -> one.compareTo(other) > 0 ? one : other);
+                noteGap(episode.symptom().subject(), episode.length());
             }
         }
+        noteOutage(reading, now);
         Set<String> ofApplications = reading.live();
         ofApplications.removeIf(Watcher::isCanary);
         Event sample =
@@ -219,6 +219,22 @@ final class Watcher implements Observer.Alarm {
         } else if (!armed) {
             harm = List.of();
         }
+    }
+
+    /** While no node serves, no canary is sent, and yet every write fails. */
+    private void noteOutage(Reading reading, long now) {
+        if (reading.isServed()) {
+            outageSinceMs = OptionalLong.empty();
+            return;
+        }
+        outageSinceMs = OptionalLong.of(outageSinceMs.orElse(now));
+        Duration length = Duration.ofMillis(now - outageSinceMs.getAsLong());
+        noteGap(Reading.Write.EPHEMERAL.title(), length);
+        noteGap(Reading.Write.PERSISTENT.title(), length);
+    }
+
+    private void noteGap(String writes, Duration length) {
+        longestGaps.merge(writes, length, (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 
     /** While armed, harm is kept until the driver has seen it, even if it has passed by then. */

@@ -154,6 +154,18 @@ class DriverTest {
     }
 
     @Test
+    void theRestoreReportsItsOutageAsFailedWrites() {
+        pauseAfter(run, "jraft");
+
+        assertThat(run.rollback().progress().done())
+                .filteredOn(done -> done.step().equals("restore"))
+                .singleElement()
+                .extracting(JobProgress.StepResult::summary)
+                .asString()
+                .contains("persistent writes waited or failed for about");
+    }
+
+    @Test
     void rollsBackFromJraftWithAMemberDown() {
         pauseAfter(run, "jraft");
         cluster.leader.process = Software.NONE;

@@ -444,6 +444,12 @@ public final class ComposePlatform implements Platform {
         }
     }
 
+    /** The data is copied, and Compose makes and starts a container. */
+    @Override
+    public Duration extraWriteGap() {
+        return Duration.ofSeconds(5);
+    }
+
     @Override
     public List<String> leftBehind(boolean upgraded) {
         String folder =

@@ -56,6 +56,11 @@ public record Reading(List<NodeReading> nodes) {
         return nodes.stream().filter(node -> node.answer() == Answer.LISTED).toList();
     }
 
+    /** Whether any node lists instances. */
+    public boolean isServed() {
+        return !listing().isEmpty();
+    }
+
     /** The instances that at least one node lists as healthy. */
     public Set<String> live() {
         Set<String> live = new HashSet<>();
