@@ -42,6 +42,11 @@ public interface Platform {
         return Optional.empty();
     }
 
+    /** Whether no server runs or starts at an address; false if that is unknown. */
+    default boolean isStopped(String address) throws InterruptedException {
+        return false;
+    }
+
     /** How much longer than on hosts persistent writes wait for the last 1.x server's successor. */
     default Duration extraWriteGap() {
         return Duration.ZERO;

@@ -156,10 +156,13 @@ final class RunningJob {
     void start(CommandName name, CommandName stop, String address, Observer.Check answers)
             throws IOException, StepFailedException, InterruptedException {
         String key = key(name, address);
-        if (answers.problems().isEmpty() || hasRun(name, address)) {
+        // a call to the address of a stopped container waits for its timeout, inside the gap
+        boolean mayRun = !platform.isStopped(address);
+        if ((mayRun && answers.problems().isEmpty()) || hasRun(name, address)) {
             return;
         }
         if (mark(key).equals(Optional.of(BEGUN))
+                && mayRun
                 && observer.poll("an earlier start of " + address, startLimit(), answers)
                         .isEmpty()) {
             return;

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
@@ -66,9 +67,30 @@ class DriverTest {
     }
 
     @Test
+    void waitsForNoEarlierStartOfAServerThatIsKnownToBeStopped() {
+        cluster.seesProcesses = true;
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("before start-catamaran")) {
+                        throw new Simulation.Killed(what);
+                    }
+                };
+        assertThatThrownBy(run::upgrade).isInstanceOf(Simulation.Killed.class);
+        cluster.endWatcher();
+        cluster.hook = what -> {};
+        long killedMs = cluster.nowMs();
+
+        pauseAfter(run, "catamaran-1");
+
+        // less than timeouts.start, for which an earlier start is waited for
+        assertThat(cluster.nowMs() - killedMs).isLessThan(300_000);
+    }
+
+    @Test
     void arrivesThoughKilledAgainAndAgain() {
         for (long seed = 0; seed < SEEDS * 4L; seed++) {
             Simulation killed = new Simulation(seed);
+            killed.cluster.seesProcesses = seed % 2 == 0;
             Random random = new Random(seed);
             Result[] last = new Result[1];
             while (killed.isKilledAt(random.nextInt(20), () -> last[0] = killed.upgrade())) {

@@ -120,6 +120,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     private long lastWriteMs;
     private long lastJoinMs;
     private long fenceEndsMs;
+    boolean seesProcesses;
     private long companionAnswersAtMs;
     private Phase afterFence = Phase.LEGACY;
     private RegistryTable packed = RegistryTable.EMPTY;
@@ -474,6 +475,14 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         return !address.equals(COMPANION) && machine(address).process == Software.NONE
                 ? Optional.of("OutOfMemoryError")
                 : Optional.empty();
+    }
+
+    @Override
+    public boolean isStopped(String address) {
+        return seesProcesses
+                && (address.equals(COMPANION)
+                        ? !companionRuns
+                        : machine(address).process == Software.NONE);
     }
 
     @Override

@@ -444,6 +444,15 @@ public final class ComposePlatform implements Platform {
         }
     }
 
+    @Override
+    public boolean isStopped(String address) throws InterruptedException {
+        try {
+            return container(workspace.service(address)).filter(Container::isRunning).isEmpty();
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
     /** The data is copied, and Compose makes and starts a container. */
     @Override
     public Duration extraWriteGap() {
