@@ -10,7 +10,6 @@
 # End it with: node.sh down DIR/node
 set -euo pipefail
 
-PASSWORD_HASH='$2a$04$abcdefghijklmnopqrstuuobFaEJANklW4I6zZpcLRbXjrME4Qa2m'
 FORM_SIZE=server.tomcat.max-http-form-post-size=10MB
 METRICS=management.endpoints.web.exposure.include=prometheus
 
@@ -66,17 +65,7 @@ copy_example() {
 start_database() {
     run docker compose -f "$file" up -d mysql
     wait_for MySQL sql -e 'SELECT 1'
-    sql <<SQL
-CREATE DATABASE nacos_devtest CHARACTER SET utf8mb4;
-CREATE USER nacos IDENTIFIED WITH mysql_native_password BY 'nacos';
-GRANT ALL ON nacos_devtest.* TO nacos;
-USE nacos_devtest;
-$(tar -xzOf "$nacos1" nacos/conf/nacos-mysql.sql)
-UPDATE users SET password = '$PASSWORD_HASH';
-INSERT INTO users VALUES ('application', '$PASSWORD_HASH', TRUE);
-INSERT INTO roles VALUES ('application', 'writers');
-INSERT INTO permissions VALUES ('writers', ':*:*', 'rw'), ('writers', 'public:*:*', 'rw');
-SQL
+    "$here/nacos-database.sh" "$nacos1" | sql
 }
 
 start_nacos() {

@@ -14,7 +14,7 @@ set -euo pipefail
 
 PROGRAMS="bash dash curl tar gzip grep sed awk find hostname locale getent env cat ls cp mv rm mkdir
     ln chmod touch sleep tr head tail cut sort wc readlink dirname basename date nohup stat id uname
-    du df mktemp nice true false test tee timeout sync flock base64"
+    du df mktemp nice true false test tee timeout sync flock base64 setsid"
 SYSTEM_PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
 fail() { echo "images.sh: $*" >&2; exit 1; }

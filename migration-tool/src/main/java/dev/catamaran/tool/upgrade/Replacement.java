@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Replaces the server of one node. What it does next follows from what answers there, so it can be
@@ -98,6 +99,9 @@ record Replacement(
         if (cluster.node(node).runs(from)) {
             job.forgetCommands(node);
             job.clearMark(JobProgress.ANSWERED);
+            if (from == Software.NACOS_1 && job.mayLoseHomes()) {
+                prepareForLostHomes(cluster, node);
+            }
             for (CommandName early : step.beforeStop()) {
                 job.once(early, node);
             }
@@ -171,35 +175,49 @@ record Replacement(
                         .isEmpty();
     }
 
+    /** Makes every Nacos 1.4 server able to fill a member that returns on an empty home. */
+    private void prepareForLostHomes(ClusterState cluster, String leaving)
+            throws StepFailedException, InterruptedException {
+        for (String server : cluster.runningBesides(Software.NACOS_1, leaving)) {
+            if (!cluster.node(server).version().startsWith("1.3.")) {
+                takeSnapshots(server, () -> Optional.of(server));
+            }
+        }
+    }
+
     /**
      * A member on an empty home needs a snapshot. A Nacos leader sends one only in place of log
      * entries that it has dropped, which are those before its last snapshot but one.
      */
+    private void takeSnapshots(String who, Supplier<Optional<String>> lookup)
+            throws StepFailedException, InterruptedException {
+        for (int i = 0; i < 2; i++) {
+            observer.await(
+                    who + " to take a snapshot",
+                    () -> {
+                        String server =
+                                lookup.get()
+                                        .orElseThrow(
+                                                () -> new IOException("no Nacos server leads"));
+                        // a snapshot without a new entry is skipped
+                        observer.cluster()
+                                .write(
+                                        server,
+                                        Canary.ofGate(observer.file()).get(0),
+                                        "snapshot-" + observer.ticker().nowMs());
+                        observer.cluster().requestSnapshot(server);
+                        return List.of();
+                    });
+        }
+    }
+
     private void restartAfterSnapshots(String node)
             throws IOException, StepFailedException, InterruptedException {
         observer.log()
                 .accept("  the member has no records; asking the Nacos leader for a snapshot");
         watcher.unfollow();
         job.stop(stopNew, node, to);
-        for (int i = 0; i < 2; i++) {
-            observer.await(
-                    "the Nacos leader to take a snapshot",
-                    () -> {
-                        String leader =
-                                observer.state()
-                                        .nacosLeader()
-                                        .orElseThrow(
-                                                () -> new IOException("no Nacos server leads"));
-                        // a snapshot without a new entry is skipped
-                        observer.cluster()
-                                .write(
-                                        leader,
-                                        Canary.ofGate(observer.file()).get(0),
-                                        "snapshot-" + observer.ticker().nowMs());
-                        observer.cluster().requestSnapshot(leader);
-                        return List.of();
-                    });
-        }
+        takeSnapshots("the Nacos leader", () -> observer.state().nacosLeader());
         // moves the log that the member has received aside
         job.once(CommandName.PREPARE_NACOS1, node);
         job.forget(List.of(stopNew, CommandName.PREPARE_NACOS1, step.start()), node);

@@ -67,6 +67,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         boolean refusesLogins;
         boolean failsWrites;
         boolean awaitsSnapshot;
+        int snapshots;
 
         Machine(String address) {
             this.address = address;
@@ -103,6 +104,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     boolean mayStopAll;
     int changes;
     int snapshots;
+    boolean mayLoseHomes;
     boolean configGoesToCompanion;
 
     /** The switch that the cluster stores, which a starting server takes. */
@@ -428,8 +430,14 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
 
     @Override
     public void requestSnapshot(String nacos) throws IOException {
-        forbid(reach(nacos) != leader, "a follower was asked for a snapshot");
+        forbid(reach(nacos) != leader && !mayLoseHomes, "a follower was asked for a snapshot");
+        reach(nacos).snapshots++;
         snapshots++;
+    }
+
+    @Override
+    public boolean mayLoseHomes() {
+        return mayLoseHomes;
     }
 
     @Override

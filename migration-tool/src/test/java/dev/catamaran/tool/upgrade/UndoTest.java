@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -307,6 +308,23 @@ class UndoTest {
 
         run.assertEndsOn(Software.NACOS_2, run.upgrade(), "snapshot");
         assertThat(cluster.snapshots).isEqualTo(2);
+    }
+
+    @Test
+    void whereHomesMayBeLostEveryRemainingNacosCanFillAnEmptyMember() {
+        cluster.mayLoseHomes = true;
+        List<Integer> snapshotsOfNacosServers = new ArrayList<>();
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-catamaran")) {
+                        cluster.machines.stream()
+                                .filter(machine -> machine.process == Software.NACOS_1)
+                                .forEach(machine -> snapshotsOfNacosServers.add(machine.snapshots));
+                    }
+                };
+
+        run.assertEndsOn(Software.NACOS_2, run.upgrade(), "lost homes");
+        assertThat(snapshotsOfNacosServers).hasSize(3).allMatch(taken -> taken >= 2);
     }
 
     @Test

@@ -4,12 +4,10 @@ import static dev.catamaran.it.upgrade.ContainerRun.CATAMARAN_IMAGE;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
-import dev.catamaran.history.instances.Recording;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +60,8 @@ class ComposeUpgradeIT {
                 "hostname",
                 PUBLISHED_PORTS,
                 run -> {
-                    undoABadMember(run);
+                    run.node.shell(BUILD_BAD_IMAGE);
+                    run.undoAMemberOf(BAD_IMAGE);
                     rollBackFromMembers(run);
                     long from = System.currentTimeMillis();
                     killWhileAServerIsStopped(run);
@@ -138,24 +137,6 @@ class ComposeUpgradeIT {
                 done
                 """
                         .formatted(run.logs()));
-    }
-
-    private static void undoABadMember(ContainerRun run) throws IOException {
-        run.note("fault: a member with a wrong token secret");
-        run.node.shell(BUILD_BAD_IMAGE);
-        Path file = run.driver.folder().resolve(FILE);
-        String sound = Files.readString(file);
-        Files.writeString(file, sound.replace(CATAMARAN_IMAGE, BAD_IMAGE));
-        run.expectUndo(
-                PlantedFault.WRONG_TOKEN_SECRET.name(),
-                PlantedFault.WRONG_TOKEN_SECRET.cause,
-                () ->
-                        run.figures().where(Observation::isListingOfMember).stream()
-                                .mapToLong(Observation::from)
-                                .min()
-                                .orElse(Recording.NEVER));
-        run.assertVersion(1);
-        Files.writeString(file, sound);
     }
 
     private static void rollBackFromMembers(ContainerRun run) throws IOException {

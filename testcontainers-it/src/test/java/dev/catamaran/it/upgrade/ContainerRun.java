@@ -1,5 +1,6 @@
 package dev.catamaran.it.upgrade;
 
+import dev.catamaran.history.instances.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +108,24 @@ final class ContainerRun extends ClusterRun {
                     ProcessHandle.current().descendants().forEach(arguments::read);
                 });
         startApplications(addresses, ContainerNode.IP, WRITE_PAUSE);
+    }
+
+    /** Lets the driver start a member from an image with a wrong token secret. */
+    void undoAMemberOf(String image) throws IOException {
+        note("fault: a member with a wrong token secret");
+        Path file = driver.folder().resolve(HostsDriver.FILE);
+        String sound = Files.readString(file);
+        Files.writeString(file, sound.replace(CATAMARAN_IMAGE, image));
+        expectUndo(
+                PlantedFault.WRONG_TOKEN_SECRET.name(),
+                PlantedFault.WRONG_TOKEN_SECRET.cause,
+                () ->
+                        figures().where(Observation::isListingOfMember).stream()
+                                .mapToLong(Observation::from)
+                                .min()
+                                .orElse(Recording.NEVER));
+        assertVersion(1);
+        Files.writeString(file, sound);
     }
 
     /** Each server must be a Nacos of this major version, and no member. */

@@ -1,7 +1,16 @@
 package dev.catamaran.tool.command.upgrade;
 
-import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.container.NewFile;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -11,10 +20,26 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param image the image of Catamaran
  * @param nacos2Image the image to upgrade to
  */
-record InitRequest(
-        CommandSpec spec,
-        Path out,
-        boolean json,
-        Credentials admin,
-        String image,
-        String nacos2Image) {}
+record InitRequest(CommandSpec spec, Path out, boolean json, String image, String nacos2Image) {
+
+    /** Writes the upgrade file, and returns the exit code. */
+    int write(NewFile.Source source) throws IOException, InterruptedException {
+        Finding exists =
+                new Finding("", "file-exists", out + " exists", "name another file with --out");
+        NewFile file;
+        try {
+            file = source.read(Files.exists(out) ? List.of(exists) : List.of());
+        } catch (StepFailedException refusal) {
+            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+        }
+        Files.writeString(out, file.text(), StandardOpenOption.CREATE_NEW);
+        return new Replies(spec, json)
+                .done(
+                        List.of(
+                                "Wrote %s with %d nodes. Read it, then run:"
+                                        .formatted(out, file.nodes().size()),
+                                "  catamaran upgrade check " + out),
+                        List.of(),
+                        Map.of("file", out.toString(), "nodes", file.nodes()));
+    }
+}

@@ -2,6 +2,7 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.UpgradeCheck;
+import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
@@ -39,6 +40,9 @@ final class UpgradeCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         try (UpgradeOptions.Session session = options.open(spec)) {
+            if (JobLauncher.isNeeded(session.file())) {
+                return checkInJob(session);
+            }
             List<Finding> programs = session.missingPrograms();
             UpgradeCheck check =
                     new UpgradeCheck(
@@ -50,6 +54,15 @@ final class UpgradeCheckCommand implements Callable<Integer> {
                     .check(CheckResult.of(programs).and(check.run(options.accepted())));
         } catch (StepFailedException e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private int checkInJob(UpgradeOptions.Session session)
+            throws IOException, InterruptedException {
+        try {
+            return session.printer().relay(options.launch(session, List.of("upgrade", "check")));
+        } catch (StepFailedException refusal) {
+            return session.printer().refusal(String.valueOf(refusal.getMessage()));
         }
     }
 }

@@ -48,6 +48,8 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
             "      --nacos2 nacos-server-2.5.1.tar.gz",
+            "  catamaran upgrade init --statefulset nacos --image catamaran:0.1.0 \\",
+            "      --nacos2-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
             "",
             "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
@@ -110,17 +112,19 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String nacos2Image;
 
     @Mixin private ComposeOptions compose;
+    @Mixin private KubernetesOptions kubernetes;
     @Mixin private AdminLogin login;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (compose.given() || image != null || nacos2Image != null) {
+        if (compose.given() || kubernetes.given() || image != null || nacos2Image != null) {
             return initContainers();
         }
         if (member.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "Missing required option: '--member=ADDRESS', or else --compose");
+                    "Missing required option: '--member=ADDRESS', or else --compose or"
+                            + " --statefulset");
         }
         if ((ssh == null) != (nacos2 == null)
                 || (ssh == null ? sshConfig != null : example != null)) {
@@ -182,15 +186,17 @@ final class UpgradeInitCommand implements Callable<Integer> {
                         || ssh != null
                         || nacos2 != null
                         || sshConfig != null;
-        if (forHosts || !compose.given() || image == null || nacos2Image == null) {
+        if (forHosts
+                || compose.given() == kubernetes.given()
+                || image == null
+                || nacos2Image == null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "For containers give --image, --nacos2-image and --compose, without --member,"
-                            + " --for, --ssh or --nacos2");
+                    "For containers give --image, --nacos2-image and either --compose or"
+                            + " --statefulset, without --member, --for, --ssh or --nacos2");
         }
-        InitRequest request =
-                new InitRequest(spec, out, json, login.credentials(spec), image, nacos2Image);
-        return compose.init(request);
+        InitRequest request = new InitRequest(spec, out, json, image, nacos2Image);
+        return compose.given() ? compose.init(request) : kubernetes.init(request);
     }
 
     private record Listing(List<Member> members, String contextPath) {}

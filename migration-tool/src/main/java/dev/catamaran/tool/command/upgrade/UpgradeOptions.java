@@ -4,12 +4,16 @@ import dev.catamaran.tool.command.common.AdminLogin;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.hosts.HostsPlatform;
+import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
+import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.ProcessRunner;
@@ -50,12 +54,20 @@ final class UpgradeOptions {
             Path source,
             UpgradeFile file,
             Credentials admin,
+            String token,
             HttpCluster cluster,
             UpgradePrinter printer)
             implements AutoCloseable {
 
         Path directory() {
             return source.toAbsolutePath().resolveSibling(".").normalize();
+        }
+
+        /** Where jobs keep their folders, unless the operator names a place. */
+        Path jobs() {
+            return file.deployment(Kubernetes.class).isPresent()
+                    ? KubernetesPlatform.JOBS
+                    : directory().resolve("upgrade-jobs");
         }
 
         Observer observer() {
@@ -66,6 +78,9 @@ final class UpgradeOptions {
         Platform platform(Path folder) {
             if (file.deployment(Compose.class).isPresent()) {
                 return ComposeOptions.platform(this, folder);
+            }
+            if (file.deployment(Kubernetes.class).isPresent()) {
+                return KubernetesOptions.platform(this, folder);
             }
             return file.hosts().isPresent()
                     ? new HostsPlatform(
@@ -112,12 +127,27 @@ final class UpgradeOptions {
             throw new ParameterException(verb.commandLine(), String.valueOf(e.getMessage()));
         }
         Credentials admin = login.credentials(verb);
+        String token = login.token(verb);
         return new Session(
                 source,
                 file,
                 admin,
-                new HttpCluster(file.contextPath(), admin, login.token(verb)),
+                token,
+                new HttpCluster(file.contextPath(), admin, token),
                 new UpgradePrinter(verb, json));
+    }
+
+    /** Runs a verb as a Job in Kubernetes, with these options too. */
+    JobLauncher.Result launch(Session session, List<String> verb)
+            throws IOException, StepFailedException, InterruptedException {
+        List<String> words = new ArrayList<>(verb);
+        accepted.stream().sorted().forEach(key -> words.add("--accept=" + key));
+        if (json) {
+            words.add("--json");
+        }
+        UpgradePrinter printer = session.printer();
+        return new JobLauncher(session.source(), session.file(), printer::progress, printer::relay)
+                .run(words, session.admin(), session.token());
     }
 
     Set<String> accepted() {

@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.live.UpgradeReport;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -26,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 record UpgradePrinter(CommandSpec verb, boolean json) {
 
     /** Neither done nor failed: the job waits in JRAFT for a person. */
-    private static final int UNCONFIRMED = 5;
+    static final int UNCONFIRMED = 5;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -46,9 +47,22 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
     record PlannedCommand(String name, List<String> arguments) {}
 
     void progress(String line) {
+        relay(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+    }
+
+    /** Shows a line of progress that has its time already. */
+    void relay(String line) {
         PrintWriter err = verb.commandLine().getErr();
-        err.println(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+        err.println(line);
         err.flush();
+    }
+
+    /** Prints how a Job ended, and returns its exit code. */
+    int relay(JobLauncher.Result result) {
+        PrintWriter out = verb.commandLine().getOut();
+        out.print(result.out());
+        out.flush();
+        return result.exitCode();
     }
 
     int refusal(String why) {

@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.admin.StatusText;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -74,13 +76,52 @@ final class UpgradeRun {
 
     int drive(CommandSpec verb, boolean rollback) throws IOException, InterruptedException {
         try (UpgradeOptions.Session session = common.open(verb)) {
-            return drive(session, verb, rollback);
+            return JobLauncher.isNeeded(session.file())
+                    ? launch(session, verb, rollback)
+                    : drive(session, verb, rollback);
         }
+    }
+
+    /** The Job has no terminal, so it pauses before FINALIZED, and the question is asked here. */
+    private int launch(UpgradeOptions.Session session, CommandSpec verb, boolean rollback)
+            throws IOException, InterruptedException {
+        if (workDir != null || !journals.again().isEmpty()) {
+            throw new ParameterException(
+                    verb.commandLine(),
+                    "On Kubernetes the journal and the job's folder are on the driver's claim."
+                            + " Leave out --work-dir, --journal and --journal-url");
+        }
+        try {
+            JobLauncher.Result result = common.launch(session, words(rollback));
+            if (result.exitCode() == UpgradePrinter.UNCONFIRMED && typesYes()) {
+                yes = true;
+                takeOver = false;
+                acceptMissing = false;
+                result = common.launch(session, words(rollback));
+            }
+            return session.printer().relay(result);
+        } catch (StepFailedException refusal) {
+            return session.printer().refusal(String.valueOf(refusal.getMessage()));
+        }
+    }
+
+    /** This run's verb and options, for a Job. */
+    private List<String> words(boolean rollback) {
+        return Stream.of(
+                        "upgrade",
+                        rollback ? "rollback" : "",
+                        dryRun ? "--dry-run" : "",
+                        until == null ? "" : "--until=" + until,
+                        yes ? "--yes" : "",
+                        acceptMissing ? "--accept-missing" : "",
+                        takeOver ? "--take-over" : "")
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     private int drive(UpgradeOptions.Session session, CommandSpec verb, boolean rollback)
             throws IOException, InterruptedException {
-        Path folders = workDir == null ? session.directory().resolve("upgrade-jobs") : workDir;
+        Path folders = workDir == null ? session.jobs() : workDir;
         UpgradePrinter printer = session.printer();
         try {
             if (!session.missingPrograms().isEmpty()) {
@@ -176,13 +217,17 @@ final class UpgradeRun {
                 common.accepted());
     }
 
-    // from Java 22 on there may be a console without a terminal, whose input then simply ends
-    @SuppressWarnings("SystemConsoleNull")
     private boolean confirms(OrderResult preview, UpgradePrinter printer) {
         StatusText.losses(preview).forEach(printer::progress);
+        return yes || typesYes();
+    }
+
+    // from Java 22 on there may be a console without a terminal, whose input then simply ends
+    @SuppressWarnings("SystemConsoleNull")
+    private static boolean typesYes() {
         Console console = System.console();
-        if (yes || console == null) {
-            return yes;
+        if (console == null) {
+            return false;
         }
         // on another thread, because Ctrl-C does not interrupt a read from the terminal
         try {

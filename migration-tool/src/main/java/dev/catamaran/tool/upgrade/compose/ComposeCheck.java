@@ -5,6 +5,7 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.SchemaFindings;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
@@ -255,24 +256,7 @@ final class ComposeCheck {
                                 "--to",
                                 version,
                                 "--json"));
-        if (!output.out().startsWith("{")) {
-            add(
-                    address,
-                    "node-unusable",
-                    "Catamaran's image fails with the node's settings: " + output.error(),
-                    "repair that");
-            return;
-        }
-        // mere warnings are in the same array, without the name of a check
-        for (JsonNode found : Docker.json(output.out()).path("findings")) {
-            if (found.hasNonNull("check")) {
-                add(
-                        address,
-                        found.path("check").asString(),
-                        found.path("evidence").asString(""),
-                        found.path("remedy").asString(""));
-            }
-        }
+        findings.addAll(SchemaFindings.of(address, output));
     }
 
     private void add(String node, String check, String evidence, String remedy) {

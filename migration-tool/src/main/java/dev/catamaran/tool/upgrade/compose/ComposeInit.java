@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
@@ -28,21 +29,14 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param files the Compose files, as absolute paths
  */
-public record ComposeInit(List<Path> files, String image, String nacos2Image) {
+public record ComposeInit(List<Path> files, String image, String nacos2Image)
+        implements NewFile.Source {
 
-    /** An upgrade file, and the addresses of its nodes. */
-    public record Written(String text, List<String> nodes) {}
-
-    /**
-     * Reads the project, and changes nothing.
-     *
-     * @param earlier what the caller has found wrong already
-     * @throws StepFailedException with every reason why there is no file
-     */
-    public Written read(List<Finding> earlier) throws StepFailedException, InterruptedException {
+    @Override
+    public NewFile read(List<Finding> earlier) throws StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>(earlier);
         try {
-            Optional<Written> written = read(findings, ComposeCheck.remoteEngine());
+            Optional<NewFile> written = read(findings, ComposeCheck.remoteEngine());
             if (findings.isEmpty()) {
                 return written.orElseThrow();
             }
@@ -59,7 +53,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image) {
         throw StepFailedException.of("no file was written", findings);
     }
 
-    private Optional<Written> read(List<Finding> findings, Optional<Finding> remote)
+    private Optional<NewFile> read(List<Finding> findings, Optional<Finding> remote)
             throws IOException, InterruptedException, InvalidFileException {
         if (remote.isPresent()) {
             findings.add(remote.get());
@@ -104,7 +98,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image) {
                         services,
                         check.settings().values().iterator().next().contextPath());
         UpgradeFileReader.parse("the new file", text);
-        return Optional.of(new Written(text, List.copyOf(services.keySet())));
+        return Optional.of(new NewFile(text, List.copyOf(services.keySet())));
     }
 
     /** The project may have been named by {@code -p}, which only its containers tell. */

@@ -114,19 +114,6 @@ record Container(JsonNode json) {
         return Docker.shell(List.of("docker", "exec", id()));
     }
 
-    /** A line of its log without the secrets of its variables, or others that have a name. */
-    String redact(String line) {
-        String text = line;
-        for (Map.Entry<String, String> variable : variables().entrySet()) {
-            // replacing a password as short as "nacos" would show where it is a word of the log
-            if (variable.getKey().matches(".*(PASSWORD|TOKEN|IDENTITY_VALUE)")
-                    && variable.getValue().length() >= 8) {
-                text = text.replace(variable.getValue(), "***");
-            }
-        }
-        return text.replaceAll("(?i)((password|secret|token|identity)[\\w.-]*=)[^ &]+", "$1***");
-    }
-
     @Override
     public String toString() {
         return name();

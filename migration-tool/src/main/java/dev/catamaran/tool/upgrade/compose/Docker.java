@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.compose;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
@@ -24,8 +25,6 @@ final class Docker {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration STREAM_LIMIT = Duration.ofMinutes(15);
-    private static final int LOG_LINES = 12;
-    private static final int LOG_LINE_CHARS = 500;
 
     private Docker() {}
 
@@ -150,25 +149,6 @@ final class Docker {
     /** The errors in a container's log and its last lines, set off for a message. */
     static String logTail(Container container) throws IOException, InterruptedException {
         Output log = attempt(List.of("docker", "logs", "--tail=400", container.id()));
-        // a start script may trace each of its commands, with the options in them
-        List<String> lines =
-                (log.out() + "\n" + log.err())
-                        .lines()
-                        .filter(line -> !line.isBlank() && !line.matches("\\++ .*|\\s+at .*"))
-                        .distinct()
-                        .toList();
-        List<String> errors = lines.stream().filter(one -> one.startsWith("Caused by")).toList();
-        List<String> shown = errors.isEmpty() ? lines : errors;
-        return CommandProcess.quoted(
-                String.join(
-                        "\n",
-                        shown.stream()
-                                .skip(Math.max(0, shown.size() - LOG_LINES))
-                                .map(container::redact)
-                                .map(
-                                        one ->
-                                                one.substring(
-                                                        0, Math.min(one.length(), LOG_LINE_CHARS)))
-                                .toList()));
+        return ContainerLog.tail(log.out() + "\n" + log.err(), container.variables());
     }
 }

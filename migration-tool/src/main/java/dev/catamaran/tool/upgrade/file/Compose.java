@@ -28,8 +28,8 @@ public record Compose(
 
     // These become arguments of docker, so none may look like an option.
     private static final String NAME = "[A-Za-z0-9][\\w.-]*";
-    private static final String IMAGE = "[A-Za-z0-9][\\w./:@-]*";
-    private static final String PATH = "[^\\p{Cntrl}]+";
+    static final String IMAGE = "[A-Za-z0-9][\\w./:@-]*";
+    static final String PATH = "[^\\p{Cntrl}]+";
 
     static Compose read(YamlValue value, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
@@ -55,19 +55,17 @@ public record Compose(
                 services);
     }
 
-    private static YamlValue required(YamlValue parent, List<String> keys, String key)
+    static YamlValue required(YamlValue parent, List<String> keys, String key)
             throws InvalidFileException {
         YamlValue value = parent.map(keys).get(key);
         if (value == null) {
             throw parent.wrong(
-                    "the key %s is missing. catamaran upgrade init --compose writes it."
-                            .formatted(key));
+                    "the key %s is missing. catamaran upgrade init writes it.".formatted(key));
         }
         return value;
     }
 
-    private static String text(YamlValue value, String form, String expected)
-            throws InvalidFileException {
+    static String text(YamlValue value, String form, String expected) throws InvalidFileException {
         if (value.isNull() || !value.text().matches(form)) {
             throw value.wrong(
                     "'%s' cannot be used. Write %s."

@@ -41,7 +41,8 @@ public final class UpgradeFileReader {
                     "commands",
                     "nacos2",
                     "ssh-config",
-                    "compose");
+                    "compose",
+                    "kubernetes");
 
     /** The platform to which each key belongs that not all platforms have. */
     private static final Map<String, String> PLATFORM_OF_KEY =
@@ -53,7 +54,9 @@ public final class UpgradeFileReader {
                     "ssh-config",
                     "hosts",
                     "compose",
-                    "compose");
+                    "compose",
+                    "kubernetes",
+                    "kubernetes");
 
     private static final List<String> DERIVED = List.of("ip", "port", "companion");
     private static final Pattern NEAR_PLACEHOLDER = Pattern.compile("(?<!\\$)\\{ *([\\w-]+) *}");
@@ -124,7 +127,8 @@ public final class UpgradeFileReader {
     private static Optional<Deployment> deployment(
             YamlValue root, Map<String, YamlValue> keys, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
-        String platform = choice(keys.get("platform"), "commands", "hosts", "compose");
+        String platform =
+                choice(keys.get("platform"), "commands", "hosts", "compose", "kubernetes");
         for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
             String owner = PLATFORM_OF_KEY.getOrDefault(key.getKey(), platform);
             if (!owner.equals(platform)) {
@@ -140,6 +144,9 @@ public final class UpgradeFileReader {
             case "compose" ->
                     Optional.of(
                             Compose.read(required(root, keys, platform, advice), listed, nodes));
+            case "kubernetes" ->
+                    Optional.of(
+                            Kubernetes.read(required(root, keys, platform, advice), listed, nodes));
             default -> Optional.empty();
         };
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
+import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
@@ -158,8 +159,11 @@ class ComposeTest {
 
     @Test
     void aLogLineLosesItsSecrets() throws IOException {
-        assertThat(container(CONTAINER, 1).redact("key long-secret, -Ddb.password.0=x y"))
-                .isEqualTo("key ***, -Ddb.password.0=*** y");
+        assertThat(
+                        ContainerLog.tail(
+                                "key long-secret, -Ddb.password.0=x y",
+                                container(CONTAINER, 1).variables()))
+                .isEqualTo("  | key ***, -Ddb.password.0=*** y");
     }
 
     private Workspace workspace() throws InvalidFileException {

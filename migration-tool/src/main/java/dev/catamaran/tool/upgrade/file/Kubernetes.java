@@ -1,0 +1,102 @@
+package dev.catamaran.tool.upgrade.file;
+
+import static dev.catamaran.tool.upgrade.file.Compose.required;
+import static dev.catamaran.tool.upgrade.file.Compose.text;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The key {@code kubernetes} of an upgrade file.
+ *
+ * @param context of kubectl; empty for its current one
+ * @param container the name of the pods' Nacos container
+ * @param storageClass of the driver's claim; empty for the default class
+ * @param dir gets the report and the final manifest; relative to the upgrade file
+ * @param image the image of Catamaran
+ */
+public record Kubernetes(
+        String context,
+        String namespace,
+        String statefulSet,
+        String container,
+        String storageClass,
+        String dir,
+        String image,
+        String nacos2Image)
+        implements Deployment {
+
+    /** A name in Kubernetes. It becomes a part of URLs and of kubectl's arguments. */
+    public static final String NAME = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
+
+    private static final List<String> KEYS =
+            List.of(
+                    "context",
+                    "namespace",
+                    "statefulset",
+                    "container",
+                    "storage-class",
+                    "dir",
+                    "image",
+                    "nacos2-image");
+
+    static Kubernetes read(YamlValue value, YamlValue listed, List<Node> nodes)
+            throws InvalidFileException {
+        Map<String, YamlValue> keys = value.map(KEYS);
+        Kubernetes read =
+                new Kubernetes(
+                        optional(keys, "context", "[^\\p{Cntrl}]*", "a context of kubectl"),
+                        text(required(value, KEYS, "namespace"), NAME, "a namespace"),
+                        text(required(value, KEYS, "statefulset"), NAME, "a StatefulSet's name"),
+                        text(required(value, KEYS, "container"), NAME, "a container's name"),
+                        optional(keys, "storage-class", "[a-z0-9.-]*", "a StorageClass's name"),
+                        text(required(value, KEYS, "dir"), Compose.PATH, "a path"),
+                        image(value, "image"),
+                        image(value, "nacos2-image"));
+        for (Node node : nodes) {
+            if (!node.address().matches(read.statefulSet + "-\\d+\\.[\\w.-]+:\\d+")
+                    || !domain(node.address()).equals(domain(nodes.get(0).address()))) {
+                throw listed.wrong(
+                        "%s is not the DNS name of a pod of %s. Write POD.SERVICE...:PORT, as in cluster.conf."
+                                .formatted(node.address(), read.statefulSet));
+            }
+        }
+        return read;
+    }
+
+    private static String image(YamlValue value, String key) throws InvalidFileException {
+        return text(required(value, KEYS, key), Compose.IMAGE, "an image, as NAME:TAG");
+    }
+
+    private static String optional(
+            Map<String, YamlValue> keys, String key, String form, String expected)
+            throws InvalidFileException {
+        YamlValue value = keys.get(key);
+        return value == null || value.isNull() ? "" : text(value, form, expected);
+    }
+
+    /** The pod of a node. */
+    public static String pod(String address) {
+        return address.substring(0, address.indexOf('.'));
+    }
+
+    /** What follows the pod's name in a node's address, with the dot and the port. */
+    public static String domain(String address) {
+        return address.substring(address.indexOf('.'));
+    }
+
+    @Override
+    public boolean has(CommandName name, boolean withCompanion) {
+        return switch (name) {
+            // the pod is prepared when its server stops, and Nacos 2.x needs nothing of a member
+            case CHECK_NODE, BACKUP_HOME, PREPARE_NACOS2, PREPARE_RETURN -> false;
+            default -> true;
+        };
+    }
+
+    /** None in the driver's pod; the launcher looks for kubectl itself. */
+    @Override
+    public List<String> programs() {
+        return List.of();
+    }
+}

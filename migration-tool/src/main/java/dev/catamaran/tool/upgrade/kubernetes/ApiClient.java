@@ -1,0 +1,214 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.tool.upgrade.container.ContainerShell;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Calls the API server from the driver's pod, as its service account. The image has no kubectl,
+ * whose version would have to fit the cluster's.
+ */
+final class ApiClient implements ObjectReader {
+
+    private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+    private static final int ATTEMPTS = 5;
+
+    private final HttpClient http;
+    private final URI server;
+    private final Path token;
+    private final String namespace;
+
+    ApiClient(HttpClient http, URI server, Path token, String namespace) {
+        this.http = http;
+        this.server = server;
+        this.token = token;
+        this.namespace = namespace;
+    }
+
+    static ApiClient inPod(String namespace) throws IOException {
+        try (InputStream in = Files.newInputStream(ACCOUNT.resolve("ca.crt"))) {
+            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+            authorities.load(null, null);
+            for (Certificate one :
+                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                authorities.setCertificateEntry("ca" + authorities.size(), one);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(authorities);
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(null, trust.getTrustManagers(), null);
+            String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "");
+            return new ApiClient(
+                    HttpClient.newBuilder()
+                            .sslContext(tls)
+                            .version(HttpClient.Version.HTTP_1_1)
+                            .connectTimeout(LIMIT)
+                            .build(),
+                    URI.create(
+                            "https://%s:%s"
+                                    .formatted(
+                                            host.contains(":") ? "[" + host + "]" : host,
+                                            System.getenv("KUBERNETES_SERVICE_PORT"))),
+                    ACCOUNT.resolve("token"),
+                    namespace);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the cluster's certificate cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Optional<JsonNode> find(Kind kind, String name)
+            throws IOException, InterruptedException {
+        HttpResponse<String> answer = send("GET", kind.path(namespace, name), "json", "");
+        return answer.statusCode() == 404 ? Optional.empty() : Optional.of(Json.parse(ok(answer)));
+    }
+
+    /** Creates or updates one of the driver's own objects. */
+    void apply(Kind kind, JsonNode object) throws IOException, InterruptedException {
+        String path =
+                kind.path(namespace, Json.name(object)) + "?fieldManager=catamaran&force=true";
+        ok(send("PATCH", path, "apply-patch+yaml", object.toString()));
+    }
+
+    /**
+     * Sends a JSON Patch, and returns the changed object.
+     *
+     * @param dryRun whether the API server only says if it would take the change
+     */
+    JsonNode patch(Kind kind, String name, JsonNode operations, boolean dryRun)
+            throws IOException, InterruptedException {
+        String path =
+                kind.path(namespace, name)
+                        + "?fieldManager=catamaran"
+                        + (dryRun ? "&dryRun=All" : "");
+        return Json.parse(ok(send("PATCH", path, "json-patch+json", operations.toString())));
+    }
+
+    /** Deletes an object, if it exists. */
+    void delete(Kind kind, String name) throws IOException, InterruptedException {
+        HttpResponse<String> answer = send("DELETE", kind.path(namespace, name), "json", "");
+        if (answer.statusCode() != 404) {
+            ok(answer);
+        }
+    }
+
+    /** Deletes exactly this pod, and never a successor with its name. */
+    void delete(Pod pod, int graceSeconds) throws IOException, InterruptedException {
+        var options = Json.object().put("gracePeriodSeconds", graceSeconds);
+        options.putObject("preconditions").put("uid", pod.uid());
+        HttpResponse<String> answer =
+                send("DELETE", Kind.POD.path(namespace, pod.name()), "json", options.toString());
+        if (answer.statusCode() != 404 && answer.statusCode() != 409) {
+            ok(answer);
+        }
+    }
+
+    /** The last lines of a container's log; of its run before the last restart if so asked. */
+    String log(String pod, String container, boolean previous)
+            throws IOException, InterruptedException {
+        String query = "/log?tailLines=400&container=%s&previous=%s".formatted(container, previous);
+        return ok(send("GET", Kind.POD.path(namespace, pod) + query, "json", ""));
+    }
+
+    ContainerShell shell(String pod, String container) {
+        return (script, out) -> exec(pod, container, script, Optional.empty(), out);
+    }
+
+    /** Runs {@code sh -c SCRIPT} in a container, with a file as its standard input. */
+    void exec(String pod, String container, String script, Optional<Path> input, OutputStream out)
+            throws IOException, InterruptedException {
+        // this version of the protocol cannot close standard input
+        String whole =
+                input.isEmpty()
+                        ? script
+                        : "head -c %d | {\n%s\n}".formatted(Files.size(input.get()), script);
+        String query =
+                "/exec?stdout=true&stderr=true&stdin=%s&container=%s&command=sh&command=-c&command=%s"
+                        .formatted(input.isPresent(), container, URLEncoder.encode(whole, UTF_8));
+        URI uri =
+                URI.create(
+                        server.toString().replaceFirst("^http", "ws")
+                                + Kind.POD.path(namespace, pod)
+                                + query);
+        try {
+            new ExecSession(out)
+                    .run(
+                            http.newWebSocketBuilder()
+                                    .connectTimeout(LIMIT)
+                                    .header("Authorization", authorization()),
+                            uri,
+                            input);
+        } catch (IOException e) {
+            throw new IOException("in %s/%s: %s".formatted(pod, container, e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Every call of this class can be repeated, so a busy or restarting API server is waited for.
+     */
+    private HttpResponse<String> send(String method, String path, String type, String body)
+            throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                HttpResponse<String> answer =
+                        http.send(
+                                HttpRequest.newBuilder(server.resolve(path))
+                                        .timeout(LIMIT)
+                                        .header("Authorization", authorization())
+                                        .header("Content-Type", "application/" + type)
+                                        .method(method, BodyPublishers.ofString(body))
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofString());
+                if (attempt == ATTEMPTS
+                        || (answer.statusCode() != 429 && answer.statusCode() < 500)) {
+                    return answer;
+                }
+            } catch (IOException e) {
+                if (attempt == ATTEMPTS) {
+                    throw new IOException("the API server does not answer: " + e, e);
+                }
+            }
+            Thread.sleep(attempt * 500L);
+        }
+    }
+
+    /** The kubelet renews the token in its file. */
+    private String authorization() throws IOException {
+        return "Bearer " + Files.readString(token).strip();
+    }
+
+    private static String ok(HttpResponse<String> answer) throws IOException {
+        if (answer.statusCode() >= 300) {
+            throw new IOException(
+                    "Kubernetes refuses %s %s: %s"
+                            .formatted(
+                                    answer.request().method(),
+                                    answer.uri().getPath(),
+                                    answer.body().startsWith("{")
+                                            ? Json.text(Json.parse(answer.body()), "/message")
+                                            : "HTTP " + answer.statusCode()));
+        }
+        return answer.body();
+    }
+}

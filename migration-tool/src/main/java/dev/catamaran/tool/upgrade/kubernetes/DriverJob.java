@@ -1,0 +1,157 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.job.Journal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The objects that run one verb of the driver inside the cluster. Pure. */
+record DriverJob(Templates templates) {
+
+    /** Set in the driver's pod, and nowhere else; the value names one launch. */
+    static final String RUN_VARIABLE = "CATAMARAN_RUN";
+
+    /** The annotation with the verb and options of a Job. */
+    static final String ARGUMENTS = "catamaran/arguments";
+
+    /** Where the pod finds the files of its Secret. */
+    static final String INPUT = "/etc/catamaran-job";
+
+    /** What goes when the results are fetched. The claim stays. */
+    static final List<Kind> TEMPORARY =
+            List.of(Kind.JOB, Kind.SECRET, Kind.ROLE_BINDING, Kind.ROLE, Kind.SERVICE_ACCOUNT);
+
+    /** How often a lost pod is replaced. */
+    private static final int RESTARTS = 10;
+
+    private String name() {
+        return templates.names().upgrade();
+    }
+
+    JsonNode claim() {
+        ObjectNode claim = Kind.CLAIM.named(name());
+        claim.withArray("/spec/accessModes").add("ReadWriteOnce");
+        claim.withObject("/spec/resources/requests").put("storage", "5Gi");
+        String storageClass = templates.target().storageClass();
+        if (!storageClass.isEmpty()) {
+            claim.withObject("/spec").put("storageClassName", storageClass);
+        }
+        return claim;
+    }
+
+    /**
+     * The account of the driver's pod. It can change only objects that are named here.
+     *
+     * @param services those that lead to the servers
+     */
+    List<JsonNode> rights(List<String> services) {
+        Names names = templates.names();
+        List<String> servers = names.pods(templates.workload().replicas());
+        List<String> helpers = List.of(names.trial(), names.probe());
+        List<String> pods = Stream.concat(servers.stream(), helpers.stream()).toList();
+        ObjectNode role = Kind.ROLE.named(name());
+        ArrayNode rules = role.putArray("rules");
+        allow(rules, Kind.STATEFUL_SET, "", "get patch", List.of(names.statefulSet()));
+        allow(rules, Kind.POD, "", "get delete", pods);
+        allow(rules, Kind.POD, "", "create patch", helpers);
+        allow(rules, Kind.POD, "/exec", "get create", pods);
+        allow(rules, Kind.POD, "/log", "get", pods);
+        allow(rules, Kind.POD, "", "get", List.of(names.companionPod()));
+        allow(rules, Kind.POD, "/log", "get", List.of(names.companionPod()));
+        String own = "get create patch delete";
+        allow(rules, Kind.CONFIG_MAP, "", own, List.of(names.servers()));
+        allow(
+                rules,
+                Kind.SECRET,
+                "",
+                "create patch delete",
+                List.of(names.servers(), names.nacos2(), names.companion(), names.trial()));
+        allow(rules, Kind.STATEFUL_SET, "", own, List.of(names.companion()));
+        allow(rules, Kind.SERVICE, "", own, List.of(names.companion()));
+        allow(rules, Kind.DISRUPTION_BUDGET, "", own, List.of(name()));
+        if (!services.isEmpty()) {
+            allow(rules, Kind.SERVICE, "", "patch", services);
+        }
+        for (Kind listed : List.of(Kind.SERVICE, Kind.AUTOSCALER, Kind.NETWORK_POLICY)) {
+            allow(rules, listed, "", "list", List.of());
+        }
+        ObjectNode binding = Kind.ROLE_BINDING.named(name());
+        binding.putObject("roleRef")
+                .put("apiGroup", Kind.ROLE.group())
+                .put("kind", "Role")
+                .put("name", name());
+        binding.putArray("subjects")
+                .addObject()
+                .put("kind", "ServiceAccount")
+                .put("name", name())
+                .put("namespace", templates.target().namespace());
+        return List.of(Kind.SERVICE_ACCOUNT.named(name()), role, binding);
+    }
+
+    private static void allow(
+            ArrayNode rules, Kind kind, String part, String verbs, List<String> names) {
+        rules.add(
+                Json.of(
+                        Map.of(
+                                "apiGroups", List.of(kind.group()),
+                                "resources", List.of(kind.resource + part),
+                                "verbs", List.of(verbs.split(" ")),
+                                "resourceNames", names)));
+    }
+
+    /**
+     * The Job.
+     *
+     * @param arguments of {@code catamaran}
+     * @param run tells this launch from earlier ones on the same claim
+     */
+    JsonNode job(List<String> arguments, String run, String timeZone) {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", Json.resource("job.sh"), "job"));
+        command.addAll(arguments);
+        ObjectNode template = templates.helperPod(name());
+        template.withObject("/spec")
+                .put("restartPolicy", "Never")
+                .put("serviceAccountName", name())
+                .put("automountServiceAccountToken", true)
+                // a driver that is told to end restores the expiry checks
+                .put("terminationGracePeriodSeconds", 90);
+        ObjectNode driver =
+                templates.helperContainer("driver", templates.target().image(), command, "256Mi");
+        Templates.mount(
+                template,
+                driver,
+                Workspace.MOUNTED,
+                "work",
+                Map.of("persistentVolumeClaim", Map.of("claimName", name())));
+        Templates.mount(
+                template, driver, INPUT, "input", Map.of("secret", Map.of("secretName", name())));
+        new TreeMap<>(
+                        Map.of(
+                                RUN_VARIABLE,
+                                run,
+                                "CATAMARAN_LEASE_SECONDS",
+                                Long.toString(Journal.LEASE_MS / 1000 + 1),
+                                "CATAMARAN_JAVA_OPTS",
+                                Templates.SHORT_DNS_CACHE,
+                                "XDG_DATA_HOME",
+                                Workspace.MOUNTED,
+                                "TZ",
+                                timeZone))
+                .forEach(
+                        (variable, value) ->
+                                driver.withArrayProperty("env")
+                                        .addObject()
+                                        .put("name", variable)
+                                        .put("value", value));
+        template.withArray("/spec/containers").add(driver);
+        ObjectNode job = Kind.JOB.named(name());
+        job.withObject("/metadata/annotations").put(ARGUMENTS, String.join(" ", arguments));
+        job.withObject("/spec").put("backoffLimit", RESTARTS).set("template", template);
+        return job;
+    }
+}

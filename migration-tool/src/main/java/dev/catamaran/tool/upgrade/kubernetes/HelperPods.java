@@ -1,0 +1,132 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.ContainerLog;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.node.TrialStart;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The pods that the driver runs beside the servers. */
+record HelperPods(ApiClient api, Waiting waiting, Templates templates) {
+
+    /**
+     * A StatefulSet, so that its pod returns when it is lost, under a name that a Role can list.
+     */
+    void startCompanion(ContainerSettings settings) throws IOException, InterruptedException {
+        String name = templates.names().companion();
+        Templates.WithSecret pod = templates.helper(name, settings.companion(), settings);
+        JsonNode labels = pod.template().at("/metadata/labels");
+        ObjectNode set = Kind.STATEFUL_SET.named(name);
+        set.withObject("/spec").put("serviceName", name).set("template", pod.template());
+        set.withObject("/spec/selector").set("matchLabels", labels);
+        ObjectNode service = Kind.SERVICE.named(name);
+        service.withObject("/spec").set("selector", labels);
+        service.withArray("/spec/ports").addObject().put("port", templates.port());
+        api.apply(Kind.SECRET, Json.secret(name, pod.secret()));
+        api.apply(Kind.SERVICE, service);
+        api.apply(Kind.STATEFUL_SET, set);
+    }
+
+    Optional<String> logIfCompanionEnded(ContainerSettings settings)
+            throws IOException, InterruptedException {
+        Pod pod = new Pod(api.get(Kind.POD, templates.names().companionPod()));
+        String container = templates.workload().container();
+        return pod.hasCrashed(container)
+                ? Optional.of(
+                        ContainerLog.tail(
+                                api.log(pod.name(), container, !pod.isTerminated(container)),
+                                settings.companion()))
+                : Optional.empty();
+    }
+
+    void stopCompanion() throws IOException, InterruptedException {
+        String name = templates.names().companion();
+        api.delete(Kind.STATEFUL_SET, name);
+        api.delete(Kind.SERVICE, name);
+        api.delete(Kind.SECRET, name);
+    }
+
+    /** Starts Nacos 2.x apart from the cluster, until it has served a login and a config. */
+    void prove(ContainerSettings settings, Member node, Credentials admin)
+            throws IOException, InterruptedException {
+        String name = templates.names().trial();
+        String container = templates.workload().container();
+        Templates.WithSecret trial = templates.helper(name, settings.trial(), settings);
+        trial.template().withObject("/spec").put("restartPolicy", "Never");
+        api.apply(Kind.SECRET, Json.secret(name, trial.secret()));
+        try {
+            create(name, trial.template());
+            String ip = waiting.forPod(name, pod -> !pod.ip().isEmpty()).ip();
+            ServerAddress address =
+                    new ServerAddress(
+                            "http://%s:%d"
+                                    .formatted(ip.contains(":") ? "[" + ip + "]" : ip, node.port()),
+                            settings.contextPath());
+            waiting.until(
+                    "it to be ready",
+                    () -> {
+                        if (new Pod(api.get(Kind.POD, name)).isTerminated(container)) {
+                            throw new IOException("it did not start");
+                        }
+                        return TrialStart.isReady(address) ? "" : "it does not answer";
+                    });
+            TrialStart.exercise(
+                    address, settings.report().logins() ? admin : Credentials.NONE, node);
+        } catch (IOException e) {
+            throw new IOException(
+                    "Nacos 2.x with this node's settings: %s. Its log:\n%s"
+                            .formatted(e.getMessage(), log(name, container, settings.trial())),
+                    e);
+        } finally {
+            remove(name);
+            api.delete(Kind.SECRET, name);
+        }
+    }
+
+    private String log(String pod, String container, Map<String, String> secrets)
+            throws InterruptedException {
+        try {
+            return ContainerLog.tail(api.log(pod, container, false), secrets);
+        } catch (IOException neverStarted) {
+            return ContainerLog.tail("", secrets);
+        }
+    }
+
+    /**
+     * Has a node pull both images, so that no replacement waits for that.
+     *
+     * @return the version in the image of Nacos 2.x; empty unless asked for
+     */
+    String pullImages(String node, boolean readVersion) throws IOException, InterruptedException {
+        String name = templates.names().probe();
+        try {
+            create(name, templates.probe(node));
+            waiting.forPod(name, Pod::isRunning);
+            return readVersion ? api.shell(name, "nacos2").nacos2Version() : "";
+        } finally {
+            remove(name);
+        }
+    }
+
+    private void create(String name, JsonNode template) throws IOException, InterruptedException {
+        remove(name);
+        waiting.until(
+                "an earlier pod " + name + " to end",
+                () -> api.find(Kind.POD, name).isEmpty() ? "" : "it still exists");
+        ObjectNode pod = Kind.POD.named(name);
+        pod.withObject("/metadata").set("labels", template.at("/metadata/labels"));
+        api.apply(Kind.POD, pod.set("spec", template.path("spec")));
+    }
+
+    private void remove(String name) throws IOException, InterruptedException {
+        for (JsonNode pod : api.find(Kind.POD, name).stream().toList()) {
+            api.delete(new Pod(pod), 1);
+        }
+    }
+}

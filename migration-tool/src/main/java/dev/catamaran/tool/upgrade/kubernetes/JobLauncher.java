@@ -1,0 +1,336 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.companion.PrivateFile;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs a verb of the driver as a Job, from the operator's machine: it shows the Job's progress, and
+ * fetches its results. The Job does not depend on this process, and the same command finds it
+ * again.
+ */
+public final class JobLauncher {
+
+    private static final String FILE = DriverJob.INPUT + "/upgrade.yaml";
+    private static final String EXIT_LINE = "catamaran-exit-code ";
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** Lists the files that come back: the newest report, and the final files. */
+    private static final String RESULTS =
+            "cd %s && { ls -t %s/*/report.html | head -n 1; ls %s/*; true; } 2>/dev/null"
+                    .formatted(Workspace.MOUNTED, Workspace.JOBS, Workspace.FINAL);
+
+    private final Path source;
+    private final UpgradeFile file;
+    private final Kubernetes target;
+    private final Kubectl kubectl;
+    private final String name;
+    private final Consumer<String> progress;
+    private final Consumer<String> jobLog;
+
+    /** How many lines of each pod's log were shown. */
+    private final Map<String, Integer> shown = new HashMap<>();
+
+    /**
+     * The end of the verb.
+     *
+     * @param out its standard output, with the paths of this machine
+     */
+    public record Result(int exitCode, String out) {}
+
+    /**
+     * Runs nothing yet.
+     *
+     * @param jobLog takes the lines that the Job writes, which have their own time
+     */
+    public JobLauncher(
+            Path source, UpgradeFile file, Consumer<String> progress, Consumer<String> jobLog) {
+        this.source = source;
+        this.file = file;
+        this.target = file.deployment(Kubernetes.class).orElseThrow();
+        this.kubectl = new Kubectl(target.context(), target.namespace());
+        this.name = new Names(target.statefulSet()).upgrade();
+        this.progress = progress;
+        this.jobLog = jobLog;
+    }
+
+    /** Whether a verb with this file must be launched, because this process is not the Job. */
+    public static boolean isNeeded(UpgradeFile file) {
+        return file.deployment(Kubernetes.class).isPresent()
+                && System.getenv(DriverJob.RUN_VARIABLE) == null;
+    }
+
+    /**
+     * Runs a verb to its end.
+     *
+     * @param verb its words and options, without the file and the login
+     * @param token the members' admin token; may be empty
+     * @throws StepFailedException if the Job could not be started
+     */
+    public Result run(List<String> verb, Credentials admin, String token)
+            throws IOException, StepFailedException, InterruptedException {
+        List<String> arguments = new ArrayList<>(verb);
+        Map<String, String> input =
+                new HashMap<>(Map.of("upgrade.yaml", SavedText.decode(Files.readAllBytes(source))));
+        if (!admin.isNone()) {
+            input.put("password", admin.password());
+            arguments.add("--from-user=" + admin.user());
+            arguments.add("--from-password-file=" + DriverJob.INPUT + "/password");
+        }
+        if (!token.isEmpty()) {
+            input.put("token", token);
+            arguments.add("--token-file=" + DriverJob.INPUT + "/token");
+        }
+        arguments.add(FILE);
+        try {
+            if (!joinsRunningJob(String.join(" ", arguments))) {
+                launch(arguments, input);
+            }
+        } catch (IOException e) {
+            throw refusal(
+                    "kubernetes",
+                    String.valueOf(e.getMessage()),
+                    "make kubectl work for this cluster, with the rights of the namespace's admin");
+        }
+        try {
+            return follow();
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + ". The same command goes on from there", e);
+        }
+    }
+
+    private boolean joinsRunningJob(String arguments)
+            throws IOException, StepFailedException, InterruptedException {
+        Optional<JsonNode> job = kubectl.find(Kind.JOB, name);
+        if (job.isEmpty()) {
+            return false;
+        }
+        String running =
+                job.get().at("/metadata/annotations").path(DriverJob.ARGUMENTS).asString("");
+        if (running.isEmpty()) {
+            throw refusal(
+                    "job-exists",
+                    "the driver adds a Job " + name + ", and there is one",
+                    "remove or rename yours");
+        }
+        if (running.equals(arguments) && !hasEnded(job.get())) {
+            progress.accept("following the Job " + name + ", which an earlier command started");
+            return true;
+        }
+        Optional<Pod> pod = newestPod().filter(Pod::isRunning);
+        if (!hasEnded(job.get())
+                && (pod.isEmpty()
+                        || !kubectl.run("logs", "--tail=1", pod.get().name())
+                                .startsWith(EXIT_LINE))) {
+            throw refusal(
+                    "job-running",
+                    "the Job %s still runs: catamaran %s"
+                            .formatted(
+                                    name,
+                                    running.replaceFirst(
+                                            " --(from-user|token-file).*| " + FILE, "")),
+                    "follow it with that command, or stop it with " + stopCommand());
+        }
+        remove();
+        return false;
+    }
+
+    private static boolean hasEnded(JsonNode job) {
+        return Json.list(job, "/status/conditions").stream()
+                .anyMatch(
+                        one ->
+                                Json.text(one, "/type").matches("Failed|Complete")
+                                        && Json.text(one, "/status").equals("True"));
+    }
+
+    private String stopCommand() {
+        return "kubectl -n %s delete job %s".formatted(target.namespace(), name);
+    }
+
+    private void launch(List<String> arguments, Map<String, String> input)
+            throws IOException, InterruptedException {
+        Workload workload =
+                new Workload(
+                        kubectl.get(Kind.STATEFUL_SET, target.statefulSet()), target.container());
+        DriverJob job = new DriverJob(new Templates(workload, target, file.addresses()));
+        List<JsonNode> objects =
+                new ArrayList<>(
+                        job.rights(
+                                workload.ownServices(kubectl.list(Kind.SERVICE)).stream()
+                                        .map(Json::name)
+                                        .toList()));
+        if (kubectl.find(Kind.CLAIM, name).isEmpty()) {
+            objects.add(job.claim());
+        }
+        objects.add(Json.secret(name, input));
+        // first and apart, because kubectl goes on after an object that is refused
+        kubectl.apply(objects);
+        kubectl.apply(
+                List.of(
+                        job.job(
+                                arguments,
+                                UUID.randomUUID().toString(),
+                                ZoneId.systemDefault().getId())));
+        progress.accept(
+                "started the Job %s, which goes on if this command ends. To stop it: %s"
+                        .formatted(name, stopCommand()));
+    }
+
+    private Result follow() throws IOException, StepFailedException, InterruptedException {
+        long waitingSince = Ticker.SYSTEM.nowMs();
+        while (true) {
+            Optional<JsonNode> job = kubectl.find(Kind.JOB, name);
+            if (job.isEmpty() || hasEnded(job.get())) {
+                remove();
+                throw new IOException("the Job %s was deleted or has failed".formatted(name));
+            }
+            Optional<Pod> pod = newestPod();
+            if (pod.filter(Pod::isRunning).isPresent()) {
+                OptionalInt exitCode = showLog(pod.get());
+                if (exitCode.isPresent()) {
+                    Result result = new Result(exitCode.getAsInt(), fetch(pod.get()));
+                    remove();
+                    return result;
+                }
+                waitingSince = Ticker.SYSTEM.nowMs();
+            } else if (pod.filter(Pod::isStuck).isPresent()
+                    || Ticker.SYSTEM.nowMs() - waitingSince > file.times().start().toMillis()) {
+                giveUp(pod);
+            }
+            Ticker.SYSTEM.pause(POLL);
+        }
+    }
+
+    private void giveUp(Optional<Pod> pod)
+            throws IOException, StepFailedException, InterruptedException {
+        String why =
+                "the driver's pod does not start: "
+                        + pod.map(Pod::problem)
+                                .orElse("a quota or policy forbids it; see kubectl get events");
+        remove();
+        if (!shown.isEmpty()) {
+            throw new IOException(why);
+        }
+        // it holds nothing, and would keep its class for the next attempt
+        if (kubectl.find(Kind.CLAIM, name)
+                .filter(claim -> Json.text(claim, "/status/phase").equals("Pending"))
+                .isPresent()) {
+            kubectl.run("delete", Kind.CLAIM.resource, name);
+        }
+        throw refusal(
+                "driver-pod",
+                why,
+                "correct image, or for an unbound claim storage-class, in " + source);
+    }
+
+    private Optional<Pod> newestPod() throws IOException, InterruptedException {
+        return Json.list(
+                        Json.parse(
+                                kubectl.run(
+                                        "get",
+                                        "pods",
+                                        "--selector=job-name=" + name,
+                                        "--output=json")),
+                        "/items")
+                .stream()
+                .max(Comparator.comparing(pod -> Json.text(pod, "/metadata/creationTimestamp")))
+                .map(Pod::new);
+    }
+
+    /** Shows a pod's log until the verb has ended, or the pod or the connection. */
+    private OptionalInt showLog(Pod pod) throws IOException {
+        Process logs =
+                kubectl.command("logs", "--follow", pod.name())
+                        .redirectError(Redirect.DISCARD)
+                        .start();
+        try (BufferedReader lines = logs.inputReader(UTF_8)) {
+            int number = 0;
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.matches(EXIT_LINE + "\\d{1,3}")) {
+                    return OptionalInt.of(Integer.parseInt(line.substring(EXIT_LINE.length())));
+                }
+                if (++number > shown.getOrDefault(pod.name(), 0)) {
+                    shown.put(pod.name(), number);
+                    jobLog.accept(line.replace(FILE, source.toString()));
+                }
+            }
+            return OptionalInt.empty();
+        } finally {
+            logs.destroy();
+        }
+    }
+
+    /** Copies the results to this machine, and returns the verb's output. */
+    private String fetch(Pod pod) throws IOException, InterruptedException {
+        Path dir = source.toAbsolutePath().resolveSibling(target.dir()).normalize();
+        String out =
+                inPod(
+                        pod,
+                        "cat %s/runs/$%s/out".formatted(Workspace.MOUNTED, DriverJob.RUN_VARIABLE));
+        for (String result :
+                inPod(pod, RESULTS)
+                        .lines()
+                        .filter(line -> line.matches("\\w+(/\\w[\\w.-]*)+"))
+                        .toList()) {
+            Path copy = dir.resolve(result);
+            Files.createDirectories(copy.resolveSibling(".").normalize());
+            PrivateFile.replace(
+                    copy, inPod(pod, "cat " + Workspace.MOUNTED + "/" + result).getBytes(UTF_8));
+            out = replacePath(out, Workspace.MOUNTED + "/" + result, copy);
+        }
+        return replacePath(out, FILE, source);
+    }
+
+    private static String replacePath(String out, String inPod, Path here) {
+        String quoted = Json.of(here.toString()).toString();
+        return out.replace(
+                inPod,
+                out.startsWith("{") ? quoted.substring(1, quoted.length() - 1) : here.toString());
+    }
+
+    private String inPod(Pod pod, String script) throws IOException, InterruptedException {
+        return kubectl.run("exec", pod.name(), "--", "sh", "-c", script);
+    }
+
+    /** Removes the Job with its rights and its copy of the login. */
+    private void remove() throws IOException, InterruptedException {
+        kubectl.run(
+                "delete",
+                DriverJob.TEMPORARY.stream()
+                        .map(kind -> kind.resource)
+                        .collect(Collectors.joining(",")),
+                name,
+                "--ignore-not-found",
+                "--cascade=foreground");
+    }
+
+    private static StepFailedException refusal(String check, String evidence, String remedy) {
+        return StepFailedException.of(
+                "the driver cannot start", List.of(new Finding("", check, evidence, remedy)));
+    }
+}

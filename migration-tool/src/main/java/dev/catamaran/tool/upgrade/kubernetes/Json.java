@@ -1,0 +1,94 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads and builds the JSON of Kubernetes objects. */
+final class Json {
+
+    private Json() {}
+
+    static ObjectNode object() {
+        return JsonMapper.shared().createObjectNode();
+    }
+
+    /** The JSON of maps, lists and plain values. */
+    static JsonNode of(Object value) {
+        return JsonMapper.shared().valueToTree(value);
+    }
+
+    /** The parser's message could quote a secret. */
+    static JsonNode parse(String text) throws IOException {
+        try {
+            return JsonMapper.shared().readTree(text);
+        } catch (JacksonException e) {
+            throw new IOException("Kubernetes answered with something other than JSON");
+        }
+    }
+
+    static String text(JsonNode node, String pointer) {
+        return node.at(pointer).asString("");
+    }
+
+    static String name(JsonNode object) {
+        return text(object, "/metadata/name");
+    }
+
+    static List<JsonNode> list(JsonNode node, String pointer) {
+        return node.at(pointer).valueStream().toList();
+    }
+
+    /** The entry of a list with this {@code name}; a missing node if there is none. */
+    static JsonNode named(JsonNode list, String name) {
+        return list.valueStream()
+                .filter(entry -> text(entry, "/name").equals(name))
+                .findFirst()
+                .orElse(object().missingNode());
+    }
+
+    static void remove(ObjectNode parent, String list, Predicate<JsonNode> unwanted) {
+        if (parent.get(list) instanceof ArrayNode entries) {
+            entries.removeIf(unwanted);
+        }
+    }
+
+    static ObjectNode secret(String name, Map<String, String> values) {
+        ObjectNode secret = Kind.SECRET.named(name);
+        ObjectNode data = secret.putObject("data");
+        new TreeMap<>(values)
+                .forEach(
+                        (key, value) ->
+                                data.put(
+                                        key,
+                                        Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+        return secret;
+    }
+
+    /** A text file of this package. */
+    static String resource(String name) {
+        try (InputStream in = requireNonNull(Json.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A container's command or variable, in which Kubernetes must expand nothing. */
+    static String literal(String text) {
+        return text.replace("$", "$$");
+    }
+}

@@ -1,0 +1,52 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import tools.jackson.databind.node.ObjectNode;
+
+/** The kinds of object that the upgrade reads or writes. */
+enum Kind {
+    POD("Pod", "v1", "pods"),
+    SERVICE("Service", "v1", "services"),
+    SECRET("Secret", "v1", "secrets"),
+    CONFIG_MAP("ConfigMap", "v1", "configmaps"),
+    CLAIM("PersistentVolumeClaim", "v1", "persistentvolumeclaims"),
+    SERVICE_ACCOUNT("ServiceAccount", "v1", "serviceaccounts"),
+    STATEFUL_SET("StatefulSet", "apps/v1", "statefulsets"),
+    JOB("Job", "batch/v1", "jobs"),
+    DISRUPTION_BUDGET("PodDisruptionBudget", "policy/v1", "poddisruptionbudgets"),
+    AUTOSCALER("HorizontalPodAutoscaler", "autoscaling/v1", "horizontalpodautoscalers"),
+    NETWORK_POLICY("NetworkPolicy", "networking.k8s.io/v1", "networkpolicies"),
+    ROLE("Role", "rbac.authorization.k8s.io/v1", "roles"),
+    ROLE_BINDING("RoleBinding", "rbac.authorization.k8s.io/v1", "rolebindings");
+
+    final String title;
+    final String apiVersion;
+    final String resource;
+
+    Kind(String title, String apiVersion, String resource) {
+        this.title = title;
+        this.apiVersion = apiVersion;
+        this.resource = resource;
+    }
+
+    String group() {
+        return apiVersion.replaceFirst("/?v1$", "");
+    }
+
+    /** The API's path of an object; of the list if the name is empty. */
+    String path(String namespace, String name) {
+        return "/%s/%s/namespaces/%s/%s%s"
+                .formatted(
+                        group().isEmpty() ? "api" : "apis",
+                        apiVersion,
+                        namespace,
+                        resource,
+                        name.isEmpty() ? "" : "/" + name);
+    }
+
+    /** An object with nothing but its name. */
+    ObjectNode named(String name) {
+        ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", title);
+        object.putObject("metadata").put("name", name);
+        return object;
+    }
+}

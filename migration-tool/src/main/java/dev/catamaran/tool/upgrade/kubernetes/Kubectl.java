@@ -1,0 +1,82 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs kubectl on the operator's machine, with the operator's login.
+ *
+ * @param context empty for the current one
+ */
+record Kubectl(String context, String namespace) implements ObjectReader {
+
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    /** The current context, and its namespace unless another is named. */
+    static Kubectl current(Optional<String> namespace) throws IOException, InterruptedException {
+        JsonNode config =
+                Json.parse(
+                        new Kubectl("", "default")
+                                .run("config", "view", "--minify", "--output=json"));
+        return new Kubectl(
+                Json.text(config, "/current-context"),
+                namespace.orElse(config.at("/contexts/0/context/namespace").asString("default")));
+    }
+
+    ProcessBuilder command(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("kubectl", "--namespace=" + namespace));
+        if (!context.isEmpty()) {
+            command.add("--context=" + context);
+        }
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    String run(String... arguments) throws IOException, InterruptedException {
+        return run(CommandProcess.Input.NONE, arguments);
+    }
+
+    private String run(CommandProcess.Input input, String... arguments)
+            throws IOException, InterruptedException {
+        Output output = CommandProcess.capture(command(arguments), input, LIMIT);
+        if (output.exitCode() != 0) {
+            throw new IOException("kubectl %s fails: %s".formatted(arguments[0], output.error()));
+        }
+        return output.out();
+    }
+
+    @Override
+    public Optional<JsonNode> find(Kind kind, String name)
+            throws IOException, InterruptedException {
+        try {
+            return Optional.of(Json.parse(run("get", "--raw", kind.path(namespace, name))));
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("(NotFound)")) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** On the server's side, since the other way would copy each Secret into an annotation. */
+    void apply(List<JsonNode> objects) throws IOException, InterruptedException {
+        JsonNode list = Json.of(Map.of("apiVersion", "v1", "kind", "List", "items", objects));
+        run(
+                out -> out.write(list.toString().getBytes(UTF_8)),
+                "apply",
+                "--server-side",
+                "--force-conflicts",
+                "--field-manager=catamaran",
+                "--validate=false",
+                "--filename=-");
+    }
+}

@@ -1,0 +1,155 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.container.NewFile;
+import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Reads a running StatefulSet through kubectl, and writes its upgrade file. */
+public record KubernetesInit(
+        String statefulSet, Optional<String> namespace, String image, String nacos2Image)
+        implements NewFile.Source {
+
+    @Override
+    public NewFile read(List<Finding> earlier) throws StepFailedException, InterruptedException {
+        List<Finding> findings = new ArrayList<>(earlier);
+        try {
+            Optional<NewFile> written = read(Kubectl.current(namespace), findings);
+            if (findings.isEmpty()) {
+                return written.orElseThrow();
+            }
+        } catch (IOException e) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "kubernetes",
+                            String.valueOf(e.getMessage()),
+                            "make kubectl get statefulset %s work, and name its namespace with --namespace"
+                                    .formatted(statefulSet)));
+        } catch (InvalidFileException e) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "unsupported",
+                            String.valueOf(e.getMessage()),
+                            WorkloadFindings.BY_HAND));
+        }
+        throw StepFailedException.of("no file was written", findings);
+    }
+
+    private Optional<NewFile> read(Kubectl kubectl, List<Finding> findings)
+            throws IOException, InterruptedException, InvalidFileException {
+        JsonNode set = kubectl.get(Kind.STATEFUL_SET, statefulSet);
+        if (!Templates.digest(set.at("/spec/template")).isEmpty()) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "begun",
+                            "the driver has changed this StatefulSet already",
+                            "go on with the upgrade file that it began with"));
+            return Optional.empty();
+        }
+        Workload workload = new Workload(set, nacosContainer(set));
+        Kubernetes target =
+                new Kubernetes(
+                        kubectl.context(),
+                        kubectl.namespace(),
+                        statefulSet,
+                        workload.container(),
+                        "",
+                        "",
+                        image,
+                        nacos2Image);
+        // --accept is given later, to upgrade check
+        findings.addAll(
+                WorkloadFindings.of(workload, target, kubectl, WorkloadFindings.ACCEPTABLE));
+        if (findings.stream().anyMatch(finding -> finding.check().equals("no-cluster"))) {
+            return Optional.empty();
+        }
+        String listed =
+                kubectl.run(
+                        "exec",
+                        statefulSet + "-0",
+                        "--container=" + workload.container(),
+                        "--",
+                        "cat",
+                        HOME + "/conf/cluster.conf");
+        List<String> nodes = nodes(workload, listed, findings);
+        if (!findings.isEmpty()) {
+            return Optional.empty();
+        }
+        String contextPath = workload.variable("SERVER_SERVLET_CONTEXTPATH");
+        String text =
+                Json.resource("upgrade.yaml")
+                        .formatted(
+                                Json.of(kubectl.context()),
+                                Json.of(kubectl.namespace()),
+                                Json.of(statefulSet),
+                                Json.of(workload.container()),
+                                Json.of(image),
+                                Json.of(nacos2Image),
+                                nodes.stream()
+                                        .map(node -> "  - {address: " + Json.of(node) + "}\n")
+                                        .collect(Collectors.joining()),
+                                new Names(statefulSet).companion(),
+                                new Templates(workload, target, nodes).port(),
+                                Json.of(contextPath.isEmpty() ? "/nacos" : contextPath));
+        UpgradeFileReader.parse("the new file", text);
+        return Optional.of(new NewFile(text, nodes));
+    }
+
+    /** The container with variables of the Nacos image; else the first. */
+    static String nacosContainer(JsonNode set) {
+        List<JsonNode> containers = Json.list(set, "/spec/template/spec/containers");
+        return Json.text(
+                containers.stream()
+                        .filter(
+                                one ->
+                                        Json.list(one, "/env").stream()
+                                                .anyMatch(
+                                                        entry ->
+                                                                Json.text(entry, "/name")
+                                                                        .matches(
+                                                                                "NACOS_SERVERS|PREFER_HOST_MODE")))
+                        .findFirst()
+                        .orElse(containers.get(0)),
+                "/name");
+    }
+
+    /** The addresses of a {@code cluster.conf}, which must name each pod once. */
+    static List<String> nodes(Workload workload, String clusterConf, List<Finding> findings) {
+        List<String> nodes =
+                clusterConf
+                        .lines()
+                        .map(line -> line.replaceFirst("#.*", "").strip())
+                        .filter(line -> !line.isEmpty())
+                        .map(line -> Member.parse(line).map(Member::toString).orElse(line))
+                        .sorted()
+                        .toList();
+        List<String> pods =
+                nodes.stream().map(node -> node.replaceFirst("\\..*", "")).sorted().toList();
+        if (!pods.equals(
+                new Names(workload.name()).pods(workload.replicas()).stream().sorted().toList())) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "member-list",
+                            "cluster.conf has %s, not the DNS name of each of the %d pods"
+                                    .formatted(nodes, workload.replicas()),
+                            "a new pod gets a new address, so list the pods by name, with"
+                                    + " PREFER_HOST_MODE=hostname"));
+        }
+        return nodes;
+    }
+}

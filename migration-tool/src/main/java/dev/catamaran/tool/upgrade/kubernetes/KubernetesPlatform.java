@@ -1,0 +1,335 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The platform {@code kubernetes}, inside the driver's pod. Every command can be repeated. */
+public final class KubernetesPlatform implements Platform {
+
+    /** The folders of the jobs, on the driver's claim. */
+    public static final Path JOBS = Path.of(Workspace.MOUNTED, Workspace.JOBS);
+
+    private final UpgradeFile file;
+    private final Kubernetes target;
+    private final Workspace workspace = new Workspace(Path.of(Workspace.MOUNTED));
+    private final CommandProcess processes;
+    private final Credentials admin;
+    private final Consumer<String> log;
+
+    /** A server's end means nothing unless this run started it. */
+    private final Set<String> started = ConcurrentHashMap.newKeySet();
+
+    private boolean proved;
+    private @Nullable Parts parts;
+
+    /** What follows from the saved reading, which exists only after a check. */
+    private record Parts(
+            StatefulSetControl set,
+            PodControl pods,
+            PodData data,
+            HelperPods helpers,
+            ContainerSettings settings,
+            Templates.WithSecret nacos2) {
+
+        Workload workload() {
+            return set.templates().workload();
+        }
+    }
+
+    /**
+     * Calls nothing yet.
+     *
+     * @param admin the login with which Nacos 2.x is tried
+     */
+    public KubernetesPlatform(
+            UpgradeFile file, CommandProcess processes, Credentials admin, Consumer<String> log) {
+        this.file = file;
+        this.target = file.deployment(Kubernetes.class).orElseThrow();
+        this.processes = processes;
+        this.admin = admin;
+        this.log = log;
+    }
+
+    private synchronized Parts parts() throws IOException {
+        if (parts == null) {
+            ApiClient api = ApiClient.inPod(target.namespace());
+            Waiting waiting = new Waiting(api, file.times().start());
+            Workload workload = new Workload(workspace.statefulSet(), target.container());
+            Templates templates = new Templates(workload, target, file.addresses());
+            Map<String, ContainerSettings> settings = new TreeMap<>();
+            for (String address : file.addresses()) {
+                settings.put(Kubernetes.pod(address), workspace.settings(Kubernetes.pod(address)));
+            }
+            ContainerSettings first = settings.values().iterator().next();
+            StatefulSetControl set = new StatefulSetControl(api, waiting, templates);
+            PodData data = new PodData(api, workspace, workload);
+            Templates.WithSecret nacos2 = templates.nacos2(first);
+            String companion = templates.names().companion() + ":" + templates.port();
+            parts =
+                    new Parts(
+                            set,
+                            new PodControl(
+                                    set,
+                                    data,
+                                    templates.transitional(settings, companion),
+                                    nacos2,
+                                    log),
+                            data,
+                            new HelperPods(api, waiting, templates),
+                            first,
+                            nacos2);
+        }
+        return parts;
+    }
+
+    @Override
+    public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
+            throws InterruptedException {
+        try {
+            return new KubernetesCheck(ApiClient.inPod(target.namespace()), workspace, file, log)
+                    .run(cluster.running(Software.NACOS_1), !admin.isNone(), accepted);
+        } catch (IOException e) {
+            return CheckResult.of(
+                    List.of(
+                            new Finding(
+                                    "",
+                                    "kubernetes",
+                                    String.valueOf(e.getMessage()),
+                                    "repair that, or run catamaran upgrade init again")));
+        }
+    }
+
+    @Override
+    public void run(CommandName name, String address)
+            throws StepFailedException, InterruptedException {
+        try {
+            switch (name) {
+                case START_COMPANION -> parts().helpers().startCompanion(parts().settings());
+                case STOP_COMPANION -> finish(parts());
+                default -> run(parts(), name, address, Kubernetes.pod(address));
+            }
+            started.add(name.key() + " " + address);
+        } catch (IOException e) {
+            throw new StepFailedException(
+                    "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
+        }
+    }
+
+    private void run(Parts with, CommandName name, String address, String pod)
+            throws IOException, StepFailedException, InterruptedException {
+        PodControl pods = with.pods();
+        switch (name) {
+            case BACKUP_DATABASE ->
+                    schema(
+                            name,
+                            address,
+                            "dump",
+                            "--out",
+                            workspace.backup("database", ".sql").toString());
+            case SCHEMA -> schema(name, address, "apply", "--to", workspace.nacos2Version());
+            case PROVE_NACOS2 -> {
+                // the check has made sure that all pods have the same settings
+                if (!proved) {
+                    with.helpers()
+                            .prove(with.settings(), Member.parse(address).orElseThrow(), admin);
+                    proved = true;
+                }
+            }
+            case BACKUP_RUNNING -> pods.prepareStop(pod);
+            case STOP_NACOS1, STOP_NACOS2 -> pods.stop(pod);
+            case STOP_CATAMARAN -> pods.stopMember(pod);
+            case PREPARE_CATAMARAN -> {
+                // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
+                if (with.settings().process().version().startsWith("1.3.")) {
+                    changeHome(with, pod, "for-catamaran", Optional.empty());
+                }
+            }
+            case START_CATAMARAN -> pods.start(pod, Server.CATAMARAN);
+            case START_NACOS1 -> pods.start(pod, Server.NACOS1);
+            case START_NACOS2 -> pods.startNacos2(pod);
+            case PACK_RECORDS -> {
+                pods.stopped(pod);
+                with.data().save(pod, Templates.MEMBER, onHome("pack"), packedRecords());
+            }
+            case UNPACK_RECORDS -> changeHome(with, pod, "unpack", Optional.of(packedRecords()));
+            case PREPARE_NACOS1 -> changeHome(with, pod, "for-nacos1", Optional.empty());
+            default -> throw new IllegalArgumentException(name + " is no command of Kubernetes");
+        }
+    }
+
+    private void schema(CommandName name, String address, String verb, String... options)
+            throws StepFailedException, InterruptedException {
+        processes.run(
+                name,
+                address,
+                List.of(KubernetesCheck.schemaVerb(workspace, address, verb, options)),
+                CommandProcess.Input.NONE);
+    }
+
+    private Path packedRecords() {
+        return processes.folder().resolve("leader-records");
+    }
+
+    private static String onHome(String action) {
+        return "catamaran upgrade home %s %s".formatted(action, HOME);
+    }
+
+    private static void changeHome(Parts with, String pod, String action, Optional<Path> input)
+            throws IOException, InterruptedException {
+        with.pods().stopped(pod);
+        with.set()
+                .api()
+                .exec(
+                        pod,
+                        Templates.MEMBER,
+                        onHome(action),
+                        input,
+                        OutputStream.nullOutputStream());
+        with.data().saveStopped(pod);
+    }
+
+    /** The last command of an upgrade and of a rollback. */
+    private void finish(Parts with) throws IOException, InterruptedException {
+        List<Pod> pods = with.pods().all();
+        boolean upgraded = pods.stream().anyMatch(Pod::isNacos2);
+        with.set()
+                .release(upgraded ? Optional.of(with.nacos2().template()) : Optional.empty(), pods);
+        with.pods().signalPeerFinders("CONT");
+        if (upgraded) {
+            ApiClient api = with.set().api();
+            JsonNode secret =
+                    Json.secret(with.set().templates().names().nacos2(), with.nacos2().secret());
+            Map<String, String> files =
+                    FinalFiles.of(
+                            api.get(Kind.STATEFUL_SET, target.statefulSet()),
+                            with.workload().ownServices(api.list(Kind.SERVICE)),
+                            secret,
+                            target.nacos2Image());
+            for (Map.Entry<String, String> one : files.entrySet()) {
+                workspace.writeFinal(one.getKey(), one.getValue());
+            }
+        }
+        with.helpers().stopCompanion();
+    }
+
+    @Override
+    public Optional<String> logIfEnded(CommandName start, String address)
+            throws InterruptedException {
+        if (!started.contains(start.key() + " " + address)) {
+            return Optional.empty();
+        }
+        try {
+            ContainerSettings settings = parts().settings();
+            return start == CommandName.START_COMPANION
+                    ? parts().helpers().logIfCompanionEnded(settings)
+                    : parts().pods()
+                            .logIfEnded(
+                                    Kubernetes.pod(address),
+                                    start == CommandName.START_CATAMARAN
+                                            ? Templates.MEMBER
+                                            : target.container(),
+                                    settings.nacos2());
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean isStopped(String address) throws InterruptedException {
+        try {
+            return file.addresses().contains(address)
+                    && parts().pods().isStopped(Kubernetes.pod(address));
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** A new pod must be scheduled, and older clusters cache its name for 30 s. */
+    @Override
+    public Duration extraWriteGap() {
+        return Duration.ofSeconds(45);
+    }
+
+    @Override
+    public boolean mayLoseHomes() {
+        try {
+            return !parts().workload().keepsData();
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+
+    @Override
+    public List<String> leftBehind(boolean upgraded) {
+        List<String> left = new ArrayList<>();
+        String name = new Names(target.statefulSet()).upgrade();
+        left.add(
+                "The claim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you need them no more."
+                        .formatted(name));
+        try {
+            String next = advice(parts(), upgraded);
+            if (!next.isEmpty()) {
+                // the operator must see this even without opening the report
+                log.accept(next);
+                left.add(next);
+            }
+        } catch (IOException e) {
+            left.add("The state of the pods is unknown: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return left;
+    }
+
+    private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
+        if (upgraded) {
+            return "Use %s/%s/%s from now on: the old %s would start Nacos 1.x again."
+                    .formatted(
+                            target.dir(),
+                            Workspace.FINAL,
+                            FinalFiles.isOfHelm(with.workload().statefulSet())
+                                    ? FinalFiles.VALUES
+                                    : FinalFiles.MANIFEST,
+                            FinalFiles.isOfHelm(with.workload().statefulSet())
+                                    ? "values"
+                                    : "manifest");
+        }
+        JsonNode set = with.set().api().get(Kind.STATEFUL_SET, target.statefulSet());
+        if (!Templates.digest(set.at("/spec/template")).isEmpty()) {
+            return "The StatefulSet has the driver's template, and a disruption budget blocks"
+                    + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
+        }
+        return with.pods().all().stream().anyMatch(Pod::isTransitional)
+                ? "The StatefulSet has your template again, with updateStrategy OnDelete. Pods that"
+                        + " the driver made keep an idle container until you delete them, one at a"
+                        + " time."
+                : "";
+    }
+}

@@ -1,0 +1,44 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The names of the objects that an upgrade adds. The driver's Role lists exactly these. */
+record Names(String statefulSet) {
+
+    /** The Job with its rights, input and claim, and the disruption budget. */
+    String upgrade() {
+        return statefulSet + "-upgrade";
+    }
+
+    /** The ConfigMap that says which server each pod runs, and the Secret with their settings. */
+    String servers() {
+        return statefulSet + "-upgrade-servers";
+    }
+
+    /** The Secret with the variables of Nacos 2.x, which stays. */
+    String nacos2() {
+        return statefulSet + "-nacos2";
+    }
+
+    String companion() {
+        return statefulSet + "-companion";
+    }
+
+    String companionPod() {
+        return companion() + "-0";
+    }
+
+    String trial() {
+        return statefulSet + "-upgrade-trial";
+    }
+
+    /** The pod that tries the images on a node. */
+    String probe() {
+        return statefulSet + "-upgrade-probe";
+    }
+
+    List<String> pods(int replicas) {
+        return IntStream.range(0, replicas).mapToObj(n -> statefulSet + "-" + n).toList();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** A pod, as the API server shows it. */
+record Pod(JsonNode json) {
+
+    String name() {
+        return Json.name(json);
+    }
+
+    String uid() {
+        return Json.text(json, "/metadata/uid");
+    }
+
+    String ip() {
+        return Json.text(json, "/status/podIP");
+    }
+
+    String node() {
+        return Json.text(json, "/spec/nodeName");
+    }
+
+    /** The {@link Templates#DIGEST digest} of the driver's template; empty for the operator's. */
+    String digest() {
+        return json.at("/metadata/annotations").path(Templates.DIGEST).asString("");
+    }
+
+    /** Whether it has a container for Nacos 1.x and one for a member. */
+    boolean isTransitional() {
+        return !Json.named(json.at("/spec/containers"), Templates.MEMBER).isMissingNode();
+    }
+
+    boolean isOriginal() {
+        return digest().isEmpty();
+    }
+
+    boolean isNacos2() {
+        return !isOriginal() && !isTransitional();
+    }
+
+    boolean isDeleted() {
+        return !json.at("/metadata/deletionTimestamp").isMissingNode();
+    }
+
+    /** Whether it stays, has an address, and all its containers run. */
+    boolean isRunning() {
+        List<JsonNode> containers = Json.list(json, "/status/containerStatuses");
+        return !isDeleted()
+                && !ip().isEmpty()
+                && !containers.isEmpty()
+                && containers.stream().allMatch(one -> one.path("state").has("running"));
+    }
+
+    boolean isReady() {
+        return Json.list(json, "/status/conditions").stream()
+                .anyMatch(
+                        one ->
+                                Json.text(one, "/type").equals("Ready")
+                                        && Json.text(one, "/status").equals("True"));
+    }
+
+    boolean hasCrashed(String container) {
+        return !isDeleted()
+                && (isTerminated(container) || status(container).path("restartCount").asInt(0) > 0);
+    }
+
+    boolean isTerminated(String container) {
+        return status(container).path("state").has("terminated");
+    }
+
+    Instant created() {
+        return Instant.parse(Json.text(json, "/metadata/creationTimestamp"));
+    }
+
+    Instant started(String container) {
+        return Instant.parse(Json.text(status(container), "/state/running/startedAt"));
+    }
+
+    private JsonNode status(String container) {
+        return Json.named(json.at("/status/containerStatuses"), container);
+    }
+
+    /** Whether a container waits for something that only a person can repair. */
+    boolean isStuck() {
+        return waiting()
+                .anyMatch(
+                        one ->
+                                Json.text(one, "/reason")
+                                        .matches(
+                                                "ImagePullBackOff|ErrImageNeverPull|InvalidImageName|CrashLoopBackOff"));
+    }
+
+    private Stream<JsonNode> waiting() {
+        return Stream.of("/status/initContainerStatuses", "/status/containerStatuses")
+                .flatMap(list -> Json.list(json, list).stream())
+                .map(one -> one.at("/state/waiting"));
+    }
+
+    /** Why it does not run, in the words of Kubernetes. */
+    String problem() {
+        String said =
+                Stream.concat(
+                                waiting(),
+                                Json.list(json, "/status/conditions").stream()
+                                        .filter(
+                                                one ->
+                                                        Json.text(one, "/type")
+                                                                .equals("PodScheduled")))
+                        .map(one -> Json.text(one, "/reason") + " " + Json.text(one, "/message"))
+                        .map(String::strip)
+                        .filter(text -> !text.isEmpty())
+                        .distinct()
+                        .collect(Collectors.joining("; "));
+        return said.isEmpty() ? "it is " + Json.text(json, "/status/phase") : said;
+    }
+}

@@ -1,0 +1,289 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.container.ContainerLog;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Stops and starts the servers in the pods. What it does follows from the pod that it finds, so it
+ * can be repeated, also after that pod was deleted.
+ */
+final class PodControl {
+
+    /** How long the Java of a Nacos server remembers a peer's address, and a little more. */
+    private static final Duration DNS_CACHE = Duration.ofSeconds(31);
+
+    /**
+     * A Nacos server takes a peer for down at the first refused report, but only after several that
+     * time out, as they do once the pod's address is gone. It reports to a peer every 4 s.
+     */
+    private static final Duration REFUSING = Duration.ofSeconds(5);
+
+    /** Sends a signal to the processes of a program. It needs no more than BusyBox has. */
+    private static final String SIGNAL =
+            """
+            for proc in /proc/[0-9]*; do
+              case $(readlink "$proc/exe") in */%s) kill -s %s "${proc##*/}" ;; esac
+            done; true
+            """;
+
+    /** Waits up to 5 s until nothing listens on the ports, which are given in hexadecimal. */
+    private static final String AWAIT_CLOSED =
+            """
+            n=0
+            while cat /proc/net/tcp /proc/net/tcp6 | grep -Eq ':(%04X|%04X) 0+:0000 0A' && [ $((n += 1)) -le 25 ]; do
+              sleep 0.2
+            done; true
+            """;
+
+    private final ApiClient api;
+    private final Waiting waiting;
+    private final StatefulSetControl set;
+    private final PodData data;
+    private final Templates.WithSecret transitional;
+    private final Templates.WithSecret nacos2;
+    private final Consumer<String> log;
+
+    /** When this run first saw DNS name each young pod, by its UID. */
+    private final Map<String, Long> resolvedMs = new ConcurrentHashMap<>();
+
+    /** The mark of this run's latest start of a server in each pod. */
+    private final Map<String, String> starts = new ConcurrentHashMap<>();
+
+    PodControl(
+            StatefulSetControl set,
+            PodData data,
+            Templates.WithSecret transitional,
+            Templates.WithSecret nacos2,
+            Consumer<String> log) {
+        this.api = set.api();
+        this.waiting = set.waiting();
+        this.set = set;
+        this.data = data;
+        this.transitional = transitional;
+        this.nacos2 = nacos2;
+        this.log = log;
+    }
+
+    private Templates templates() {
+        return set.templates();
+    }
+
+    private String nacos() {
+        return templates().workload().container();
+    }
+
+    /** The pods that exist. */
+    List<Pod> all() throws IOException, InterruptedException {
+        List<Pod> pods = new ArrayList<>();
+        for (String address : templates().addresses()) {
+            api.find(Kind.POD, Kubernetes.pod(address)).map(Pod::new).ifPresent(pods::add);
+        }
+        return pods;
+    }
+
+    /** What comes before the stop of a Nacos 1.x server. */
+    void prepareStop(String pod) throws IOException, InterruptedException {
+        set.prepare();
+        set.use(transitional, templates().names().servers());
+        // it would take a pod that is being replaced off the member list, and so out of the raft
+        signalPeerFinders("STOP");
+        data.backUp(pod);
+    }
+
+    /** Stops whatever runs in a pod, and leaves a transitional pod with its data. */
+    Pod stop(String name) throws IOException, InterruptedException {
+        set.choose(name, Server.NONE);
+        Pod pod =
+                waiting.forPod(
+                        name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
+        if (pod.isOriginal()) {
+            stopOriginal(pod);
+        } else if (pod.isTransitional()) {
+            choose(
+                    name,
+                    Server.NONE,
+                    "while ls /run/catamaran/*.running >/dev/null 2>&1; do sleep 0.2; done");
+            data.saveStopped(name);
+        }
+        return stopped(name);
+    }
+
+    /** Stops a member, unless its pod was deleted after FINALIZED and is Nacos 2.x already. */
+    void stopMember(String name) throws IOException, InterruptedException {
+        for (Pod other : all()) {
+            if (other.isNacos2() && !other.name().equals(name)) {
+                // the operator's probes may keep Services from a server that has passed its gate
+                waiting.forPod(other.name(), Pod::isReady);
+            }
+        }
+        if (!waiting.forPod(name, pod -> !pod.isDeleted()).isNacos2()) {
+            stop(name);
+        }
+    }
+
+    /** The container lives on after Nacos has closed its raft, so its data can be copied whole. */
+    private void stopOriginal(Pod pod) throws IOException, InterruptedException {
+        int port = templates().port();
+        long began = Ticker.SYSTEM.nowMs();
+        // the data ends with the process. It has half a minute left if it is process 1, which
+        // ignores this
+        String hold = templates().workload().keepsData() ? "" : SIGNAL.formatted("java", "STOP");
+        try {
+            api.shell(pod.name(), nacos())
+                    .text(
+                            SIGNAL.formatted("java", "TERM")
+                                    + AWAIT_CLOSED.formatted(port, port - 1000)
+                                    + hold);
+            data.saveOriginal(pod.name());
+        } catch (IOException ended) {
+            log.accept(
+                    "  the container has ended early, so its backup is used: "
+                            + ended.getMessage());
+        }
+        if (othersRunNacos1(pod.name())) {
+            pauseUntil(began + REFUSING.toMillis());
+        }
+    }
+
+    /** The pod of a stopped server, made anew if it is not of the present transitional template. */
+    Pod stopped(String name) throws IOException, InterruptedException {
+        Pod pod = replace(name, transitional, templates().names().servers());
+        if (all().stream().anyMatch(Pod::isNacos2)) {
+            // after an undo, a deleted pod of Nacos 2.x must still return as such
+            set.use(nacos2, templates().names().nacos2());
+        }
+        pod = waiting.forPod(pod.name(), Pod::isRunning);
+        data.restore(name);
+        awaitDns(pod);
+        return pod;
+    }
+
+    private Pod replace(String name, Templates.WithSecret template, String secret)
+            throws IOException, InterruptedException {
+        String digest = Templates.digest(template.template());
+        while (true) {
+            Pod pod = waiting.forPod(name, one -> !one.isDeleted());
+            if (pod.digest().equals(digest)) {
+                return pod;
+            }
+            set.use(template, secret);
+            // only a Nacos 2.x server may still be running, and it needs time to leave
+            api.delete(pod, pod.isNacos2() ? 10 : 1);
+        }
+    }
+
+    private void awaitDns(Pod pod) throws IOException, InterruptedException {
+        String host =
+                (pod.name() + Kubernetes.domain(templates().addresses().get(0)))
+                        .replaceFirst(":\\d+$", "");
+        waiting.until(
+                "DNS to name the new pod",
+                () -> {
+                    try {
+                        InetAddress own = InetAddress.getByName(pod.ip());
+                        return Stream.of(InetAddress.getAllByName(host)).anyMatch(own::equals)
+                                ? ""
+                                : host + " is still another address";
+                    } catch (UnknownHostException e) {
+                        return host + " is unknown";
+                    }
+                });
+        if (pod.created().plus(waiting.limit()).isAfter(Instant.now())) {
+            resolvedMs.putIfAbsent(pod.uid(), Ticker.SYSTEM.nowMs());
+        }
+    }
+
+    /** Starts Nacos 1.x or a member. */
+    void start(String name, Server server) throws IOException, InterruptedException {
+        Pod pod = stopped(name);
+        if (othersRunNacos1(name)) {
+            // they would hand it a share of the instances, and send that to its old address
+            long due = resolvedMs.getOrDefault(pod.uid(), 0L) + DNS_CACHE.toMillis();
+            if (due > Ticker.SYSTEM.nowMs()) {
+                log.accept("  waiting until Nacos has forgotten the pod's old address");
+                pauseUntil(due);
+                stopped(name);
+            }
+        }
+        set.choose(name, server);
+        starts.put(name, choose(name, server, "true"));
+    }
+
+    /** Returns the mark by which the log tells of this start's end. */
+    private String choose(String pod, Server server, String then)
+            throws IOException, InterruptedException {
+        String start = UUID.randomUUID().toString().substring(0, 8);
+        api.shell(pod, Templates.MEMBER)
+                .text(
+                        "cd /run/catamaran && echo %s %s >next && mv next choice && %s"
+                                .formatted(server.key(), start, then));
+        return "(start " + start + ")";
+    }
+
+    void startNacos2(String name) throws IOException, InterruptedException {
+        replace(name, nacos2, templates().names().nacos2());
+        waiting.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
+    }
+
+    /** The end of the log, if the server that this run started has ended by itself. */
+    Optional<String> logIfEnded(String name, String container, Map<String, String> secrets)
+            throws IOException, InterruptedException {
+        Pod pod = new Pod(api.get(Kind.POD, name));
+        if (pod.isNacos2() && !pod.hasCrashed(container)) {
+            return Optional.empty();
+        }
+        String text = api.log(name, container, pod.isNacos2() && !pod.isTerminated(container));
+        return pod.isNacos2() || text.contains(starts.getOrDefault(name, "(start ?)"))
+                ? Optional.of(ContainerLog.tail(text, secrets))
+                : Optional.empty();
+    }
+
+    /** Whether a pod is transitional, and no server was chosen for it. */
+    boolean isStopped(String name) throws IOException, InterruptedException {
+        return new Pod(api.get(Kind.POD, name)).isTransitional()
+                && Json.text(
+                                api.get(Kind.CONFIG_MAP, templates().names().servers()),
+                                "/data/" + name)
+                        .equals(Server.NONE.key());
+    }
+
+    private boolean othersRunNacos1(String pod) throws IOException, InterruptedException {
+        JsonNode choices = api.get(Kind.CONFIG_MAP, templates().names().servers()).path("data");
+        return choices.properties().stream()
+                .anyMatch(
+                        one ->
+                                !one.getKey().equals(pod)
+                                        && one.getValue().asString().equals(Server.NACOS1.key()));
+    }
+
+    /** Pauses or resumes peer-finder in the operator's pods. */
+    void signalPeerFinders(String signal) throws IOException, InterruptedException {
+        if (templates().workload().mountAt(Workload.PEER_FINDER).isEmpty()) {
+            return;
+        }
+        for (Pod pod : all()) {
+            if (pod.isOriginal() && pod.isRunning()) {
+                api.shell(pod.name(), nacos()).text(SIGNAL.formatted("peer-finder", signal));
+            }
+        }
+    }
+
+    private static void pauseUntil(long timeMs) throws InterruptedException {
+        Ticker.SYSTEM.pause(Duration.ofMillis(Math.max(0, timeMs - Ticker.SYSTEM.nowMs())));
+    }
+}

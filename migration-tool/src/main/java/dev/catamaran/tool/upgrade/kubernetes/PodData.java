@@ -1,0 +1,84 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
+
+import dev.catamaran.tool.home.DurableFiles;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/**
+ * Backs up the data of the pods. Where no claim keeps it, it is copied to the driver's claim at
+ * each stop, and from there into the next pod.
+ */
+record PodData(ApiClient api, Workspace workspace, Workload workload) {
+
+    /** Exists in a transitional pod that a server has run in, or that was filled. */
+    private static final String HAS_DATA = "/run/catamaran/has-data";
+
+    /**
+     * tar ends with 1 when a file changed while it was read. The config cache is not needed, and
+     * the raft log repeats a whole service for each write, so it compresses well.
+     */
+    private static final String PACK =
+            "cd "
+                    + DATA
+                    + " && { tar -cz -f - --exclude=./config-data --exclude=./tenant-config-data ."
+                    + " || [ $? = 1 ]; }";
+
+    private static final String UNPACK = "cd " + DATA + " && tar -xz -f - && touch " + HAS_DATA;
+
+    /** Backs up a running Nacos 1.x server, with which a new replacement begins. */
+    void backUp(String pod) throws IOException, InterruptedException {
+        Path backup = workspace.backup(pod + "-running", ".tar.gz");
+        save(pod, workload.container(), PACK, backup);
+        if (!workload.keepsData()) {
+            Files.copy(backup, workspace.runningData(pod), StandardCopyOption.REPLACE_EXISTING);
+            Files.deleteIfExists(workspace.stoppedData(pod));
+        }
+    }
+
+    /** Copies the data of the operator's pod, unless an interrupted stop has done so. */
+    void saveOriginal(String pod) throws IOException, InterruptedException {
+        if (!workload.keepsData() && !Files.exists(workspace.stoppedData(pod))) {
+            save(pod, workload.container(), PACK, workspace.stoppedData(pod));
+        }
+    }
+
+    /** Copies the data of a transitional pod in which no server runs. */
+    void saveStopped(String pod) throws IOException, InterruptedException {
+        if (!workload.keepsData() && hasData(pod)) {
+            save(pod, Templates.MEMBER, PACK, workspace.stoppedData(pod));
+        }
+    }
+
+    /** Fills a transitional pod that is still empty. */
+    void restore(String pod) throws IOException, InterruptedException {
+        if (workload.keepsData() || hasData(pod)) {
+            return;
+        }
+        Path copy =
+                Files.exists(workspace.stoppedData(pod))
+                        ? workspace.stoppedData(pod)
+                        : workspace.runningData(pod);
+        api.exec(pod, Templates.MEMBER, UNPACK, Optional.of(copy), OutputStream.nullOutputStream());
+    }
+
+    private boolean hasData(String pod) throws IOException, InterruptedException {
+        return !api.shell(pod, Templates.MEMBER)
+                .text("[ ! -f %s ] || echo yes".formatted(HAS_DATA))
+                .isBlank();
+    }
+
+    /** Saves a script's output whole, or not at all. */
+    void save(String pod, String container, String script, Path file)
+            throws IOException, InterruptedException {
+        Path partial = file.resolveSibling(file.getFileName() + ".partial");
+        api.shell(pod, container).save(script, partial);
+        DurableFiles.sync(partial);
+        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import java.util.Locale;
+
+/** What a pod of the {@link Templates#transitional transitional template} runs. */
+enum Server {
+    NONE(0),
+    /** It closes its port and its raft at once, and then waits half a minute for idle threads. */
+    NACOS1(3),
+    CATAMARAN(60);
+
+    /** How long it may take to end before it is killed. */
+    final int stopSeconds;
+
+    Server(int stopSeconds) {
+        this.stopSeconds = stopSeconds;
+    }
+
+    String key() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Changes the StatefulSet and the objects around it. Its strategy is OnDelete meanwhile, so a new
+ * template restarts nothing. Every change can be repeated.
+ */
+record StatefulSetControl(ApiClient api, Waiting waiting, Templates templates) {
+
+    private static final JsonNode ON_DELETE = Json.of(Map.of("type", "OnDelete"));
+
+    private Workload workload() {
+        return templates.workload();
+    }
+
+    private Names names() {
+        return templates.names();
+    }
+
+    /** Opens the ports of 2.x, and keeps a drain from taking a second server. */
+    void prepare() throws IOException, InterruptedException {
+        for (JsonNode service : workload().ownServices(api.list(Kind.SERVICE))) {
+            patchService(service, false);
+        }
+        ObjectNode budget = Kind.DISRUPTION_BUDGET.named(names().upgrade());
+        budget.putObject("spec")
+                .put("maxUnavailable", 0)
+                .set("selector", workload().statefulSet().at("/spec/selector"));
+        api.apply(Kind.DISRUPTION_BUDGET, budget);
+    }
+
+    void patchService(JsonNode service, boolean dryRun) throws IOException, InterruptedException {
+        JsonNode patch = workload().servicePatch(service, templates.port());
+        if (!patch.isEmpty()) {
+            api.patch(Kind.SERVICE, Json.name(service), patch, dryRun);
+        }
+    }
+
+    /** From now on, a new pod comes from this template. */
+    void use(Templates.WithSecret next, String secretName)
+            throws IOException, InterruptedException {
+        JsonNode current = api.get(Kind.STATEFUL_SET, workload().name());
+        if (Templates.digest(current.at("/spec/template"))
+                .equals(Templates.digest(next.template()))) {
+            return;
+        }
+        api.apply(Kind.SECRET, Json.secret(secretName, next.secret()));
+        if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
+            ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
+            names().pods(workload().replicas())
+                    .forEach(pod -> choices.withObject("/data").put(pod, Server.NACOS1.key()));
+            api.apply(Kind.CONFIG_MAP, choices);
+        }
+        long generation =
+                set(next.template(), ON_DELETE, false).at("/metadata/generation").asLong();
+        waiting.until(
+                "the StatefulSet's controller",
+                () ->
+                        api.get(Kind.STATEFUL_SET, workload().name())
+                                                .at("/status/observedGeneration")
+                                                .asLong(0)
+                                        >= generation
+                                ? ""
+                                : "it has not seen the new template");
+    }
+
+    /** Asks the API server whether it would take a template. */
+    void tryTemplate(JsonNode template) throws IOException, InterruptedException {
+        set(template, ON_DELETE, true);
+    }
+
+    private JsonNode set(JsonNode template, JsonNode strategy, boolean dryRun)
+            throws IOException, InterruptedException {
+        return api.patch(
+                Kind.STATEFUL_SET,
+                workload().name(),
+                Json.of(
+                        List.of(
+                                add("/spec/updateStrategy", strategy),
+                                add("/spec/template", template))),
+                dryRun);
+    }
+
+    /** Says what a new pod of this name will run. */
+    void choose(String pod, Server server) throws IOException, InterruptedException {
+        api.patch(
+                Kind.CONFIG_MAP,
+                names().servers(),
+                Json.of(List.of(add("/data/" + pod, server.key()))),
+                false);
+    }
+
+    /**
+     * Hands the StatefulSet back to the operator.
+     *
+     * @param nacos2 the template that all pods run now; empty after a rollback
+     */
+    void release(Optional<JsonNode> nacos2, List<Pod> pods)
+            throws IOException, InterruptedException {
+        JsonNode template = nacos2.orElse(workload().template());
+        // a rolling update would replace any other pod at once, without waiting for its records
+        boolean current =
+                pods.stream().allMatch(pod -> pod.digest().equals(Templates.digest(template)));
+        set(template, current ? workload().strategy() : ON_DELETE, false);
+        api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());
+        if (pods.stream().noneMatch(Pod::isTransitional)) {
+            api.delete(Kind.CONFIG_MAP, names().servers());
+            api.delete(Kind.SECRET, names().servers());
+        }
+    }
+}

@@ -1,0 +1,332 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
+import static dev.catamaran.tool.upgrade.kubernetes.Workload.PEER_FINDER;
+import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Derives the driver's pod templates from the operator's. Pure. Secrets are only referred to.
+ *
+ * @param addresses those of the nodes
+ */
+record Templates(Workload workload, Kubernetes target, List<String> addresses) {
+
+    /** The annotation that tells which of the driver's templates a pod was made from. */
+    static final String DIGEST = "catamaran/template";
+
+    /** The label of the driver's own pods, whose value is the StatefulSet's name. */
+    static final String HELPER_LABEL = "catamaran/upgrade";
+
+    /** The name of a member's container. */
+    static final String MEMBER = "catamaran";
+
+    /** Pods change their addresses, and Java would keep using an old one for 30 s. */
+    static final String SHORT_DNS_CACHE =
+            "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1";
+
+    private static final String SETTINGS = "/etc/catamaran-settings";
+    private static final List<String> PROBES =
+            List.of("startupProbe", "livenessProbe", "readinessProbe");
+
+    /** What a helper pod needs of the template to be scheduled and to reach the database. */
+    private static final List<String> SHARED_WITH_HELPERS =
+            List.of(
+                    "imagePullSecrets",
+                    "nodeSelector",
+                    "tolerations",
+                    "hostAliases",
+                    "dnsConfig",
+                    "dnsPolicy",
+                    "enableServiceLinks");
+
+    /** A pod template, and the variables of the Secret that it names. */
+    record WithSecret(ObjectNode template, Map<String, String> secret) {}
+
+    Names names() {
+        return new Names(workload.name());
+    }
+
+    int port() {
+        return Integer.parseInt(addresses.get(0).replaceFirst(".*:", ""));
+    }
+
+    /**
+     * The template while Nacos 1.x servers and members are mixed. It has a container for each, and
+     * a ConfigMap says which one runs in which pod. So the driver can choose the order, works on a
+     * stopped server's data, and a deleted pod returns as what it was.
+     *
+     * @param settings of each pod
+     */
+    WithSecret transitional(Map<String, ContainerSettings> settings, String companion) {
+        ObjectNode template = base();
+        ObjectNode nacos = nacos(template);
+        nacos.remove(PROBES);
+        mount(template, nacos, "/run/catamaran", "catamaran-run", Map.of("emptyDir", Map.of()));
+        mount(
+                template,
+                nacos,
+                "/etc/catamaran-servers",
+                "catamaran-servers",
+                Map.of("configMap", Map.of("name", names().servers())));
+        ObjectNode member = nacos.deepCopy().put("name", MEMBER).put("image", target.image());
+        member.remove(List.of("ports", "lifecycle"));
+        supervise(nacos, Server.NACOS1);
+        supervise(member, Server.CATAMARAN);
+        // only one of the two runs, so the pod needs hardly more room than before
+        if (nacos.has("resources") && !nacos.path("resources").isEmpty()) {
+            nacos.withObject("/resources")
+                    .set("requests", Json.of(Map.of("cpu", "10m", "memory", "16Mi")));
+        }
+        member.set("readinessProbe", portProbe());
+        mount(
+                template,
+                member,
+                SETTINGS,
+                "catamaran-settings",
+                Map.of("secret", Map.of("secretName", names().servers())));
+        member.withArrayProperty("env")
+                .addObject()
+                .put("name", "UPGRADE_POD_NAME")
+                .withObject("/valueFrom/fieldRef")
+                .put("fieldPath", "metadata.name");
+        Map<String, String> variables = new TreeMap<>(settings.values().iterator().next().member());
+        variables.put(
+                "CATAMARAN_ADDRESS", "$(UPGRADE_POD_NAME)" + Kubernetes.domain(addresses.get(0)));
+        variables.put("CATAMARAN_SETTINGS", SETTINGS + "/$(UPGRADE_POD_NAME)");
+        variables.put("CATAMARAN_CONFIG_UPSTREAM", "http://" + companion);
+        variables.put("CATAMARAN_JAVA_OPTS", SHORT_DNS_CACHE);
+        variables.forEach((name, value) -> setVariable(member, name, value));
+        template.withArray("/spec/containers").add(member);
+        Map<String, String> secret = new TreeMap<>();
+        settings.forEach((pod, one) -> secret.put(pod, new String(one.process().toJson(), UTF_8)));
+        return stamped(template, secret);
+    }
+
+    /** The template that stays. */
+    WithSecret nacos2(ContainerSettings settings) {
+        ObjectNode template = base();
+        ObjectNode nacos = nacos(template).put("image", target.nacos2Image());
+        if (!nacos.has("readinessProbe")) {
+            nacos.set("readinessProbe", portProbe());
+        }
+        if (nacos.get("startupProbe") instanceof ObjectNode probe) {
+            // as patient as before, but clients are not kept from a server that has started
+            int period = probe.path("periodSeconds").asInt(10);
+            int delay = probe.path("initialDelaySeconds").asInt(0);
+            probe.put(
+                            "failureThreshold",
+                            probe.path("failureThreshold").asInt(3) + (delay + period - 1) / period)
+                    .remove("initialDelaySeconds");
+        }
+        Map<String, String> variables = new TreeMap<>(settings.nacos2());
+        variables.put(
+                "JAVA_OPT",
+                (variables.getOrDefault("JAVA_OPT", workload.variable("JAVA_OPT"))
+                                + " "
+                                + SHORT_DNS_CACHE)
+                        .strip());
+        return stamped(template, overlay(nacos, names().nacos2(), variables, settings));
+    }
+
+    /**
+     * A pod of Nacos 2.x that is set up like a server, but has none of its labels, data or peers.
+     *
+     * @param name of its Secret, and the value of its label {@code app}
+     */
+    WithSecret helper(String name, Map<String, String> variables, ContainerSettings settings) {
+        ObjectNode template = helperPod(name);
+        ObjectNode nacos =
+                ((ObjectNode) workload.nacos().deepCopy())
+                        .retain("name", "env", "envFrom", "imagePullPolicy", "volumeMounts")
+                        .put("image", target.nacos2Image());
+        Json.remove(
+                nacos,
+                "volumeMounts",
+                mount ->
+                        workload.isClaim(mount)
+                                || mountPath(mount).equals(PEER_FINDER)
+                                || mountPath(mount)
+                                        .matches(
+                                                ContainerShell.HOME
+                                                        + "/(data|logs|work|conf/cluster\\.conf)"));
+        Set<String> mounted =
+                Json.list(nacos, "/volumeMounts").stream()
+                        .map(mount -> Json.text(mount, "/name"))
+                        .collect(Collectors.toSet());
+        Json.list(workload.template(), "/spec/volumes").stream()
+                .filter(volume -> mounted.contains(Json.text(volume, "/name")))
+                .forEach(template.withArray("/spec/volumes")::add);
+        nacos.set("resources", helperResources("512Mi"));
+        Map<String, String> secret = overlay(nacos, name, variables, settings);
+        template.withArray("/spec/containers").add(nacos);
+        return stamped(template, secret);
+    }
+
+    /** A pod that pulls both images to a node, and waits. */
+    ObjectNode probe(String node) {
+        ObjectNode template = helperPod(names().probe());
+        template.withObject("/spec").put("nodeName", node).put("restartPolicy", "Never");
+        Map<String, String> images =
+                new TreeMap<>(Map.of(MEMBER, target.image(), "nacos2", target.nacos2Image()));
+        images.forEach(
+                (name, image) ->
+                        template.withArray("/spec/containers")
+                                .add(
+                                        helperContainer(
+                                                name, image, List.of("sleep", "900"), "16Mi")));
+        return template;
+    }
+
+    /** A template without containers. No selector of the operator's matches it. */
+    ObjectNode helperPod(String name) {
+        ObjectNode template = Json.object();
+        template.withObject("/metadata/labels").put("app", name).put(HELPER_LABEL, workload.name());
+        template.set(
+                "spec",
+                ((ObjectNode) workload.template().path("spec").deepCopy())
+                        .retain(SHARED_WITH_HELPERS)
+                        .put("automountServiceAccountToken", false));
+        return template;
+    }
+
+    ObjectNode helperContainer(String name, String image, List<String> command, String memory) {
+        ObjectNode container =
+                Json.object()
+                        .put("name", name)
+                        .put("image", image)
+                        .put(
+                                "imagePullPolicy",
+                                workload.nacos().path("imagePullPolicy").asString("IfNotPresent"));
+        container.set("command", Json.of(command.stream().map(Json::literal).toList()));
+        return container.set("resources", helperResources(memory));
+    }
+
+    /** A quota may demand limits, and then the servers have them too. */
+    private JsonNode helperResources(String memory) {
+        ObjectNode resources = Json.object();
+        resources.putObject("requests").put("cpu", "100m").put("memory", memory);
+        JsonNode limits = workload.nacos().at("/resources/limits");
+        return limits.isMissingNode() ? resources : resources.set("limits", limits);
+    }
+
+    /**
+     * The operator's template with a volume for data, and a member list that DNS cannot shorten.
+     */
+    private ObjectNode base() {
+        ObjectNode template = (ObjectNode) workload.template().deepCopy();
+        ObjectNode nacos = nacos(template);
+        Json.remove(nacos, "volumeMounts", mount -> mountPath(mount).equals(PEER_FINDER));
+        Json.remove(
+                template.withObject("/spec"),
+                "initContainers",
+                init ->
+                        Json.list(init, "/volumeMounts").stream()
+                                .anyMatch(mount -> mountPath(mount).equals(PEER_FINDER)));
+        setVariable(nacos, "NACOS_SERVERS", String.join(" ", addresses));
+        if (workload.mountAt(DATA).isEmpty()) {
+            mount(template, nacos, DATA, "nacos-data", Map.of("emptyDir", Map.of()));
+        }
+        return template;
+    }
+
+    private ObjectNode nacos(ObjectNode template) {
+        return (ObjectNode) Json.named(template.at("/spec/containers"), workload.container());
+    }
+
+    /** A probe that needs a quorum would keep OrderedReady from ever starting the second pod. */
+    private JsonNode portProbe() {
+        ObjectNode probe = Json.object().put("periodSeconds", 1).put("failureThreshold", 2);
+        probe.putObject("tcpSocket").put("port", port());
+        return probe;
+    }
+
+    private static void supervise(ObjectNode container, Server server) {
+        container.set(
+                "command",
+                Json.of(
+                        List.of(
+                                "sh",
+                                "-c",
+                                Json.literal(Json.resource("supervise.sh")),
+                                "supervise",
+                                server.key(),
+                                Integer.toString(server.stopSeconds))));
+    }
+
+    /**
+     * Lays variables over a container's by a Secret, and returns its content. What the template or
+     * a Service already gives the same value stays with them, so that changing it there works.
+     */
+    private static Map<String, String> overlay(
+            ObjectNode container,
+            String secretName,
+            Map<String, String> variables,
+            ContainerSettings settings) {
+        Map<String, String> secret = new TreeMap<>();
+        variables.forEach(
+                (name, value) -> {
+                    JsonNode entry = Json.named(container.path("env"), name);
+                    boolean given =
+                            !entry.isMissingNode() || name.matches(".*_SERVICE_(HOST|PORT)");
+                    String now =
+                            settings.process()
+                                    .environment()
+                                    .getOrDefault(name, entry.path("value").asString(null));
+                    if (!given || !value.equals(now)) {
+                        secret.put(name, value);
+                    }
+                });
+        Json.remove(container, "env", entry -> secret.containsKey(Json.text(entry, "/name")));
+        container
+                .withArrayProperty("envFrom")
+                .addObject()
+                .putObject("secretRef")
+                .put("name", secretName);
+        return secret;
+    }
+
+    private static void setVariable(ObjectNode container, String name, String value) {
+        Json.remove(container, "env", entry -> Json.text(entry, "/name").equals(name));
+        container.withArrayProperty("env").addObject().put("name", name).put("value", value);
+    }
+
+    static void mount(
+            ObjectNode template,
+            ObjectNode container,
+            String path,
+            String volume,
+            Map<String, ?> source) {
+        template.withArray("/spec/volumes").add(((ObjectNode) Json.of(source)).put("name", volume));
+        container
+                .withArrayProperty("volumeMounts")
+                .addObject()
+                .put("name", volume)
+                .put("mountPath", path);
+    }
+
+    /** The digest covers the Secret, because a running pod does not follow its changes. */
+    private static WithSecret stamped(ObjectNode template, Map<String, String> secret) {
+        String digest =
+                UUID.nameUUIDFromBytes((template + " " + secret).getBytes(UTF_8)).toString();
+        // a part is enough to tell templates apart, and too little to confirm a guessed secret
+        template.withObject("/metadata/annotations").put(DIGEST, digest.substring(0, 8));
+        return new WithSecret(template, secret);
+    }
+
+    static String digest(JsonNode template) {
+        return template.at("/metadata/annotations").path(DIGEST).asString("");
+    }
+}

@@ -1,0 +1,54 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.Ticker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Waits for Kubernetes to do what it was asked to. */
+record Waiting(ObjectReader objects, Duration limit) {
+
+    private static final Duration POLL = Duration.ofMillis(300);
+
+    /** One look. */
+    interface Condition {
+        /** Why the waiting goes on; empty when it is over. */
+        String unmet() throws IOException, InterruptedException;
+    }
+
+    void until(String what, Condition condition) throws IOException, InterruptedException {
+        long deadline = Ticker.SYSTEM.nowMs() + limit.toMillis();
+        for (String unmet = condition.unmet(); !unmet.isEmpty(); unmet = condition.unmet()) {
+            if (Ticker.SYSTEM.nowMs() > deadline) {
+                throw new IOException(
+                        "waited %d s (timeouts.start) for %s: %s"
+                                .formatted(limit.toSeconds(), what, unmet));
+            }
+            Ticker.SYSTEM.pause(POLL);
+        }
+    }
+
+    /** Waits for a pod of this name that is as wanted, and gives up at once if it is stuck. */
+    Pod forPod(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
+        Pod[] found = new Pod[1];
+        until(
+                "the pod " + name,
+                () -> {
+                    Optional<Pod> pod = objects.find(Kind.POD, name).map(Pod::new);
+                    if (pod.isEmpty()) {
+                        return "it does not exist; see kubectl describe statefulset";
+                    }
+                    found[0] = pod.get();
+                    if (wanted.test(pod.get())) {
+                        return "";
+                    }
+                    if (pod.get().isStuck() && !pod.get().isDeleted()) {
+                        throw new IOException(
+                                "the pod %s cannot start: %s".formatted(name, pod.get().problem()));
+                    }
+                    return pod.get().problem();
+                });
+        return found[0];
+    }
+}

@@ -1,0 +1,34 @@
+# Written by catamaran upgrade init from the running StatefulSet. Next:
+#   catamaran upgrade check THIS-FILE
+#   catamaran upgrade THIS-FILE
+# With logins on, set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's.
+# Do not apply a manifest or upgrade a chart of this StatefulSet until the upgrade has ended.
+platform: kubernetes
+kubernetes:
+  context: %s
+  namespace: %s
+  statefulset: %s
+  container: %s
+  image: %s
+  nacos2-image: %s
+  # Of the claim for the driver's journal and the backups; "" is the default class.
+  storage-class: ""
+  # Gets the report, and the manifest to use afterwards.
+  dir: catamaran-upgrade
+
+nodes:
+%s
+# A pod that the driver adds. It serves configuration and logins while no Nacos server is left.
+companion: "%s:%d"
+
+context-path: %s
+on-harm: undo      # or stop
+soak: 10m          # in JRAFT, before FINALIZED
+settle: 30s        # after each replacement
+timeouts:
+  command: 15m
+  start: 5m
+  gate: 5m
+allow-missing:     # instances whose applications may end during one step
+  ephemeral: 10%%
+  persistent: 0%%

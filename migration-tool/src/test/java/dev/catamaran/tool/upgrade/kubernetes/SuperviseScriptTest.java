@@ -1,0 +1,84 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script of a transitional pod's containers, with its folders moved into a temporary one. */
+@EnabledOnOs(OS.LINUX)
+class SuperviseScriptTest {
+
+    @TempDir Path folder;
+    private Process supervisor;
+
+    private void supervise(String chosenByConfigMap, String server) throws IOException {
+        Files.writeString(folder.resolve("pod"), chosenByConfigMap);
+        Path entry =
+                Files.writeString(
+                        folder.resolve("entry"), "#!/bin/sh\ncd " + folder + "\n" + server);
+        assertThat(entry.toFile().setExecutable(true)).isTrue();
+        String script =
+                Json.resource("supervise.sh")
+                        .replace("/run/catamaran", folder.toString())
+                        .replace("/etc/catamaran-servers/$HOSTNAME", folder + "/pod")
+                        .replace("/home/nacos/bin/docker-startup.sh", entry.toString());
+        supervisor =
+                new ProcessBuilder("sh", "-c", script, "supervise", "nacos1", "1")
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("log").toFile())
+                        .start();
+    }
+
+    private void choose(String choice) throws IOException {
+        Files.move(
+                Files.writeString(folder.resolve("next"), choice + "\n"),
+                folder.resolve("choice"),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(condition);
+    }
+
+    @AfterEach
+    void end() {
+        supervisor.descendants().forEach(ProcessHandle::destroyForcibly);
+        supervisor.destroyForcibly();
+    }
+
+    @Test
+    void aNewPodRunsItsChosenServerAndKillsItWhenItIgnoresTheStop() throws IOException {
+        supervise("nacos1", "trap '' TERM; echo $$ >pid; exec sleep 600");
+        until(() -> !Files.readString(folder.resolve("pid")).isBlank());
+        long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+
+        choose("none 1");
+
+        until(() -> !Files.exists(folder.resolve("nacos1.running")));
+        assertThat(ProcessHandle.of(pid)).isEmpty();
+        assertThat(supervisor.isAlive()).isTrue();
+        assertThat(folder.resolve("log")).content().doesNotContain("by itself");
+    }
+
+    @Test
+    void theEndOfAServerIsLoggedWithItsStartAndTheContainerLivesOn() throws IOException {
+        supervise("catamaran", "echo bad settings; exit 1");
+
+        choose("nacos1 a1b2");
+
+        until(() -> Files.readString(folder.resolve("log")).contains("(start a1b2)"));
+        assertThat(folder.resolve("log")).content().containsOnlyOnce("bad settings");
+        assertThat(supervisor.isAlive()).isTrue();
+    }
+}
