@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import java.io.IOException;
 import java.io.InputStream;
@@ -189,7 +190,7 @@ final class ApiClient implements ObjectReader {
                     throw new IOException("the API server does not answer: " + e, e);
                 }
             }
-            Thread.sleep(attempt * 500L);
+            Ticker.SYSTEM.pause(Duration.ofMillis(attempt * 500L));
         }
     }
 
