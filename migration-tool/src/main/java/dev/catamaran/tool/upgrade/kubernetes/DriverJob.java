@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The objects that run one verb of the driver inside the cluster. Pure. */
-record DriverJob(Templates templates) {
+record DriverJob(PodTemplates templates) {
 
     /** Set in the driver's pod, and nowhere else; the value names one launch. */
     static final String RUN_VARIABLE = "CATAMARAN_RUN";
@@ -50,7 +50,7 @@ record DriverJob(Templates templates) {
      * @param services those that lead to the servers
      */
     List<JsonNode> rights(List<String> services) {
-        Names names = templates.names();
+        ObjectNames names = templates.names();
         List<String> servers = names.pods(templates.workload().replicas());
         List<String> helpers = List.of(names.trial(), names.probe());
         List<String> pods = Stream.concat(servers.stream(), helpers.stream()).toList();
@@ -122,13 +122,13 @@ record DriverJob(Templates templates) {
                 .put("terminationGracePeriodSeconds", 90);
         ObjectNode driver =
                 templates.helperContainer("driver", templates.target().image(), command, "256Mi");
-        Templates.mount(
+        PodTemplates.mount(
                 template,
                 driver,
                 Workspace.MOUNTED,
                 "work",
                 Map.of("persistentVolumeClaim", Map.of("claimName", name())));
-        Templates.mount(
+        PodTemplates.mount(
                 template, driver, INPUT, "input", Map.of("secret", Map.of("secretName", name())));
         new TreeMap<>(
                         Map.of(
@@ -137,7 +137,7 @@ record DriverJob(Templates templates) {
                                 "CATAMARAN_LEASE_SECONDS",
                                 Long.toString(Journal.LEASE_MS / 1000 + 1),
                                 "CATAMARAN_JAVA_OPTS",
-                                Templates.SHORT_DNS_CACHE,
+                                PodTemplates.SHORT_DNS_CACHE,
                                 "XDG_DATA_HOME",
                                 Workspace.MOUNTED,
                                 "TZ",

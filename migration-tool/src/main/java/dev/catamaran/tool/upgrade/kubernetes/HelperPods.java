@@ -13,14 +13,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The pods that the driver runs beside the servers. */
-record HelperPods(ApiClient api, Waiting waiting, Templates templates) {
+record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /**
      * A StatefulSet, so that its pod returns when it is lost, under a name that a Role can list.
      */
     void startCompanion(ContainerSettings settings) throws IOException, InterruptedException {
         String name = templates.names().companion();
-        Templates.WithSecret pod = templates.helper(name, settings.companion(), settings);
+        PodTemplates.WithSecret pod = templates.helper(name, settings.companion(), settings);
         JsonNode labels = pod.template().at("/metadata/labels");
         ObjectNode set = Kind.STATEFUL_SET.named(name);
         set.withObject("/spec").put("serviceName", name).set("template", pod.template());
@@ -57,18 +57,18 @@ record HelperPods(ApiClient api, Waiting waiting, Templates templates) {
             throws IOException, InterruptedException {
         String name = templates.names().trial();
         String container = templates.workload().container();
-        Templates.WithSecret trial = templates.helper(name, settings.trial(), settings);
+        PodTemplates.WithSecret trial = templates.helper(name, settings.trial(), settings);
         trial.template().withObject("/spec").put("restartPolicy", "Never");
         api.apply(Kind.SECRET, Json.secret(name, trial.secret()));
         try {
             create(name, trial.template());
-            String ip = waiting.forPod(name, pod -> !pod.ip().isEmpty()).ip();
+            String ip = waiter.forPod(name, pod -> !pod.ip().isEmpty()).ip();
             ServerAddress address =
                     new ServerAddress(
                             "http://%s:%d"
                                     .formatted(ip.contains(":") ? "[" + ip + "]" : ip, node.port()),
                             settings.contextPath());
-            waiting.until(
+            waiter.until(
                     "it to be ready",
                     () -> {
                         if (new Pod(api.get(Kind.POD, name)).isTerminated(container)) {
@@ -107,7 +107,7 @@ record HelperPods(ApiClient api, Waiting waiting, Templates templates) {
         String name = templates.names().probe();
         try {
             create(name, templates.probe(node));
-            waiting.forPod(name, Pod::isRunning);
+            waiter.forPod(name, Pod::isRunning);
             return readVersion ? api.shell(name, "nacos2").nacos2Version() : "";
         } finally {
             remove(name);
@@ -116,7 +116,7 @@ record HelperPods(ApiClient api, Waiting waiting, Templates templates) {
 
     private void create(String name, JsonNode template) throws IOException, InterruptedException {
         remove(name);
-        waiting.until(
+        waiter.until(
                 "an earlier pod " + name + " to end",
                 () -> api.find(Kind.POD, name).isEmpty() ? "" : "it still exists");
         ObjectNode pod = Kind.POD.named(name);

@@ -74,7 +74,7 @@ public final class JobLauncher {
         this.file = file;
         this.target = file.deployment(Kubernetes.class).orElseThrow();
         this.kubectl = new Kubectl(target.context(), target.namespace());
-        this.name = new Names(target.statefulSet()).upgrade();
+        this.name = new ObjectNames(target.statefulSet()).upgrade();
         this.progress = progress;
         this.jobLog = jobLog;
     }
@@ -177,7 +177,7 @@ public final class JobLauncher {
         Workload workload =
                 new Workload(
                         kubectl.get(Kind.STATEFUL_SET, target.statefulSet()), target.container());
-        DriverJob job = new DriverJob(new Templates(workload, target, file.addresses()));
+        DriverJob job = new DriverJob(new PodTemplates(workload, target, file.addresses()));
         List<JsonNode> objects =
                 new ArrayList<>(
                         job.rights(

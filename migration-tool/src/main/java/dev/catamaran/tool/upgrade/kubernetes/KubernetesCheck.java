@@ -53,14 +53,14 @@ final class KubernetesCheck {
         if (workload.nacos().isMissingNode()) {
             return CheckResult.of(findings);
         }
-        Templates templates = new Templates(workload, target, file.addresses());
-        Waiting waiting = new Waiting(api, file.times().start());
+        PodTemplates templates = new PodTemplates(workload, target, file.addresses());
+        Waiter waiter = new Waiter(api, file.times().start());
         companion(templates);
         for (String address : onNacos1) {
             log.accept("  checking " + address);
             node(address);
         }
-        String version = images(new HelperPods(api, waiting, templates));
+        String version = images(new HelperPods(api, waiter, templates));
         if (!workload.keepsData()) {
             notes.add(
                     "No claim keeps the servers' data. The driver carries it from pod to pod, and"
@@ -73,7 +73,7 @@ final class KubernetesCheck {
                         && settings.values().stream()
                                 .allMatch(one -> one.report().findings().isEmpty());
         if (sound) {
-            changes(new StatefulSetControl(api, waiting, templates));
+            changes(new StatefulSetControl(api, waiter, templates));
         }
         if (sound && findings.isEmpty()) {
             workspace.saveStatefulSet(workload.statefulSet());
@@ -90,12 +90,12 @@ final class KubernetesCheck {
     /** The StatefulSet without what an earlier run has changed in it. */
     private JsonNode operatorsStatefulSet() throws IOException, InterruptedException {
         ObjectNode live = (ObjectNode) api.get(Kind.STATEFUL_SET, target.statefulSet());
-        if (!Templates.digest(live.at("/spec/template")).isEmpty()) {
+        if (!PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
             return workspace.statefulSet();
         }
         // a rollback leaves OnDelete, and pods that are not of the current revision
         if (workspace.hasStatefulSet()
-                && api.find(Kind.CONFIG_MAP, new Names(target.statefulSet()).servers())
+                && api.find(Kind.CONFIG_MAP, new ObjectNames(target.statefulSet()).servers())
                         .isPresent()) {
             live.withObject("/spec")
                     .set("updateStrategy", workspace.statefulSet().at("/spec/updateStrategy"));
@@ -104,7 +104,7 @@ final class KubernetesCheck {
         return live;
     }
 
-    private void companion(Templates templates) throws IOException, InterruptedException {
+    private void companion(PodTemplates templates) throws IOException, InterruptedException {
         String name = templates.names().companion();
         String address = name + ":" + templates.port();
         if (file.companion().filter(one -> one.address().equals(address)).isEmpty()) {
@@ -116,7 +116,7 @@ final class KubernetesCheck {
         }
         for (Kind kind : List.of(Kind.SERVICE, Kind.STATEFUL_SET)) {
             if (api.find(kind, name)
-                    .filter(one -> !one.path("spec").toString().contains(Templates.HELPER_LABEL))
+                    .filter(one -> !one.path("spec").toString().contains(PodTemplates.HELPER_LABEL))
                     .isPresent()) {
                 add(
                         "",
@@ -180,7 +180,7 @@ final class KubernetesCheck {
 
     /** Has the API server judge every change to the operator's objects, without making it. */
     private void changes(StatefulSetControl set) throws IOException, InterruptedException {
-        Templates templates = set.templates();
+        PodTemplates templates = set.templates();
         ContainerSettings first = settings.values().iterator().next();
         if (settings.values().stream().map(ContainerSettings::nacos2).distinct().count() > 1) {
             add(

@@ -51,7 +51,7 @@ public record KubernetesInit(
     private Optional<NewFile> read(Kubectl kubectl, List<Finding> findings)
             throws IOException, InterruptedException, InvalidFileException {
         JsonNode set = kubectl.get(Kind.STATEFUL_SET, statefulSet);
-        if (!Templates.digest(set.at("/spec/template")).isEmpty()) {
+        if (!PodTemplates.digest(set.at("/spec/template")).isEmpty()) {
             findings.add(
                     new Finding(
                             "",
@@ -102,8 +102,8 @@ public record KubernetesInit(
                                 nodes.stream()
                                         .map(node -> "  - {address: " + Json.of(node) + "}\n")
                                         .collect(Collectors.joining()),
-                                new Names(statefulSet).companion(),
-                                new Templates(workload, target, nodes).port(),
+                                new ObjectNames(statefulSet).companion(),
+                                new PodTemplates(workload, target, nodes).port(),
                                 Json.of(contextPath.isEmpty() ? "/nacos" : contextPath));
         UpgradeFileReader.parse("the new file", text);
         return Optional.of(new NewFile(text, nodes));
@@ -140,7 +140,8 @@ public record KubernetesInit(
         List<String> pods =
                 nodes.stream().map(node -> node.replaceFirst("\\..*", "")).sorted().toList();
         if (!pods.equals(
-                new Names(workload.name()).pods(workload.replicas()).stream().sorted().toList())) {
+                new ObjectNames(workload.name())
+                        .pods(workload.replicas()).stream().sorted().toList())) {
             findings.add(
                     new Finding(
                             "",

@@ -56,7 +56,7 @@ public final class KubernetesPlatform implements Platform {
             PodData data,
             HelperPods helpers,
             ContainerSettings settings,
-            Templates.WithSecret nacos2) {
+            PodTemplates.WithSecret nacos2) {
 
         Workload workload() {
             return set.templates().workload();
@@ -80,17 +80,17 @@ public final class KubernetesPlatform implements Platform {
     private synchronized Parts parts() throws IOException {
         if (parts == null) {
             ApiClient api = ApiClient.inPod(target.namespace());
-            Waiting waiting = new Waiting(api, file.times().start());
+            Waiter waiter = new Waiter(api, file.times().start());
             Workload workload = new Workload(workspace.statefulSet(), target.container());
-            Templates templates = new Templates(workload, target, file.addresses());
+            PodTemplates templates = new PodTemplates(workload, target, file.addresses());
             Map<String, ContainerSettings> settings = new TreeMap<>();
             for (String address : file.addresses()) {
                 settings.put(Kubernetes.pod(address), workspace.settings(Kubernetes.pod(address)));
             }
             ContainerSettings first = settings.values().iterator().next();
-            StatefulSetControl set = new StatefulSetControl(api, waiting, templates);
+            StatefulSetControl set = new StatefulSetControl(api, waiter, templates);
             PodData data = new PodData(api, workspace, workload);
-            Templates.WithSecret nacos2 = templates.nacos2(first);
+            PodTemplates.WithSecret nacos2 = templates.nacos2(first);
             String companion = templates.names().companion() + ":" + templates.port();
             parts =
                     new Parts(
@@ -102,7 +102,7 @@ public final class KubernetesPlatform implements Platform {
                                     nacos2,
                                     log),
                             data,
-                            new HelperPods(api, waiting, templates),
+                            new HelperPods(api, waiter, templates),
                             first,
                             nacos2);
         }
@@ -171,12 +171,12 @@ public final class KubernetesPlatform implements Platform {
                     changeHome(with, pod, "for-catamaran", Optional.empty());
                 }
             }
-            case START_CATAMARAN -> pods.start(pod, Server.CATAMARAN);
-            case START_NACOS1 -> pods.start(pod, Server.NACOS1);
+            case START_CATAMARAN -> pods.start(pod, ChosenServer.CATAMARAN);
+            case START_NACOS1 -> pods.start(pod, ChosenServer.NACOS1);
             case START_NACOS2 -> pods.startNacos2(pod);
             case PACK_RECORDS -> {
                 pods.stopped(pod);
-                with.data().save(pod, Templates.MEMBER, onHome("pack"), packedRecords());
+                with.data().save(pod, PodTemplates.MEMBER, onHome("pack"), packedRecords());
             }
             case UNPACK_RECORDS -> changeHome(with, pod, "unpack", Optional.of(packedRecords()));
             case PREPARE_NACOS1 -> changeHome(with, pod, "for-nacos1", Optional.empty());
@@ -208,7 +208,7 @@ public final class KubernetesPlatform implements Platform {
                 .api()
                 .exec(
                         pod,
-                        Templates.MEMBER,
+                        PodTemplates.MEMBER,
                         onHome(action),
                         input,
                         OutputStream.nullOutputStream());
@@ -253,7 +253,7 @@ public final class KubernetesPlatform implements Platform {
                             .logIfEnded(
                                     Kubernetes.pod(address),
                                     start == CommandName.START_CATAMARAN
-                                            ? Templates.MEMBER
+                                            ? PodTemplates.MEMBER
                                             : target.container(),
                                     settings.nacos2());
         } catch (IOException unknown) {
@@ -289,7 +289,7 @@ public final class KubernetesPlatform implements Platform {
     @Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
-        String name = new Names(target.statefulSet()).upgrade();
+        String name = new ObjectNames(target.statefulSet()).upgrade();
         left.add(
                 "The claim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you need them no more."
                         .formatted(name));
@@ -322,7 +322,7 @@ public final class KubernetesPlatform implements Platform {
                                     : "manifest");
         }
         JsonNode set = with.set().api().get(Kind.STATEFUL_SET, target.statefulSet());
-        if (!Templates.digest(set.at("/spec/template")).isEmpty()) {
+        if (!PodTemplates.digest(set.at("/spec/template")).isEmpty()) {
             return "The StatefulSet has the driver's template, and a disruption budget blocks"
                     + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
         }

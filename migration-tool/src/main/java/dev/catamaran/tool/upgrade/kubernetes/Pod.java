@@ -25,14 +25,16 @@ record Pod(JsonNode json) {
         return Json.text(json, "/spec/nodeName");
     }
 
-    /** The {@link Templates#DIGEST digest} of the driver's template; empty for the operator's. */
+    /**
+     * The {@link PodTemplates#DIGEST digest} of the driver's template; empty for the operator's.
+     */
     String digest() {
-        return json.at("/metadata/annotations").path(Templates.DIGEST).asString("");
+        return json.at("/metadata/annotations").path(PodTemplates.DIGEST).asString("");
     }
 
     /** Whether it has a container for Nacos 1.x and one for a member. */
     boolean isTransitional() {
-        return !Json.named(json.at("/spec/containers"), Templates.MEMBER).isMissingNode();
+        return !Json.named(json.at("/spec/containers"), PodTemplates.MEMBER).isMissingNode();
     }
 
     boolean isOriginal() {

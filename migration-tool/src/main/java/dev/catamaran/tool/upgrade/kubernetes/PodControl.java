@@ -51,11 +51,11 @@ final class PodControl {
             """;
 
     private final ApiClient api;
-    private final Waiting waiting;
+    private final Waiter waiter;
     private final StatefulSetControl set;
     private final PodData data;
-    private final Templates.WithSecret transitional;
-    private final Templates.WithSecret nacos2;
+    private final PodTemplates.WithSecret transitional;
+    private final PodTemplates.WithSecret nacos2;
     private final Consumer<String> log;
 
     /** When this run first saw DNS name each young pod, by its UID. */
@@ -67,11 +67,11 @@ final class PodControl {
     PodControl(
             StatefulSetControl set,
             PodData data,
-            Templates.WithSecret transitional,
-            Templates.WithSecret nacos2,
+            PodTemplates.WithSecret transitional,
+            PodTemplates.WithSecret nacos2,
             Consumer<String> log) {
         this.api = set.api();
-        this.waiting = set.waiting();
+        this.waiter = set.waiter();
         this.set = set;
         this.data = data;
         this.transitional = transitional;
@@ -79,7 +79,7 @@ final class PodControl {
         this.log = log;
     }
 
-    private Templates templates() {
+    private PodTemplates templates() {
         return set.templates();
     }
 
@@ -107,16 +107,15 @@ final class PodControl {
 
     /** Stops whatever runs in a pod, and leaves a transitional pod with its data. */
     Pod stop(String name) throws IOException, InterruptedException {
-        set.choose(name, Server.NONE);
+        set.choose(name, ChosenServer.NONE);
         Pod pod =
-                waiting.forPod(
-                        name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
+                waiter.forPod(name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
         if (pod.isOriginal()) {
             stopOriginal(pod);
         } else if (pod.isTransitional()) {
             choose(
                     name,
-                    Server.NONE,
+                    ChosenServer.NONE,
                     "while ls /run/catamaran/*.running >/dev/null 2>&1; do sleep 0.2; done");
             data.saveStopped(name);
         }
@@ -128,10 +127,10 @@ final class PodControl {
         for (Pod other : all()) {
             if (other.isNacos2() && !other.name().equals(name)) {
                 // the operator's probes may keep Services from a server that has passed its gate
-                waiting.forPod(other.name(), Pod::isReady);
+                waiter.forPod(other.name(), Pod::isReady);
             }
         }
-        if (!waiting.forPod(name, pod -> !pod.isDeleted()).isNacos2()) {
+        if (!waiter.forPod(name, pod -> !pod.isDeleted()).isNacos2()) {
             stop(name);
         }
     }
@@ -167,17 +166,17 @@ final class PodControl {
             // after an undo, a deleted pod of Nacos 2.x must still return as such
             set.use(nacos2, templates().names().nacos2());
         }
-        pod = waiting.forPod(pod.name(), Pod::isRunning);
+        pod = waiter.forPod(pod.name(), Pod::isRunning);
         data.restore(name);
         awaitDns(pod);
         return pod;
     }
 
-    private Pod replace(String name, Templates.WithSecret template, String secret)
+    private Pod replace(String name, PodTemplates.WithSecret template, String secret)
             throws IOException, InterruptedException {
-        String digest = Templates.digest(template.template());
+        String digest = PodTemplates.digest(template.template());
         while (true) {
-            Pod pod = waiting.forPod(name, one -> !one.isDeleted());
+            Pod pod = waiter.forPod(name, one -> !one.isDeleted());
             if (pod.digest().equals(digest)) {
                 return pod;
             }
@@ -191,7 +190,7 @@ final class PodControl {
         String host =
                 (pod.name() + Kubernetes.domain(templates().addresses().get(0)))
                         .replaceFirst(":\\d+$", "");
-        waiting.until(
+        waiter.until(
                 "DNS to name the new pod",
                 () -> {
                     try {
@@ -203,13 +202,13 @@ final class PodControl {
                         return host + " is unknown";
                     }
                 });
-        if (pod.created().plus(waiting.limit()).isAfter(Instant.now())) {
+        if (pod.created().plus(waiter.limit()).isAfter(Instant.now())) {
             resolvedMs.putIfAbsent(pod.uid(), Ticker.SYSTEM.nowMs());
         }
     }
 
     /** Starts Nacos 1.x or a member. */
-    void start(String name, Server server) throws IOException, InterruptedException {
+    void start(String name, ChosenServer server) throws IOException, InterruptedException {
         Pod pod = stopped(name);
         if (othersRunNacos1(name)) {
             // they would hand it a share of the instances, and send that to its old address
@@ -225,10 +224,10 @@ final class PodControl {
     }
 
     /** Returns the mark by which the log tells of this start's end. */
-    private String choose(String pod, Server server, String then)
+    private String choose(String pod, ChosenServer server, String then)
             throws IOException, InterruptedException {
         String start = UUID.randomUUID().toString().substring(0, 8);
-        api.shell(pod, Templates.MEMBER)
+        api.shell(pod, PodTemplates.MEMBER)
                 .text(
                         "cd /run/catamaran && echo %s %s >next && mv next choice && %s"
                                 .formatted(server.key(), start, then));
@@ -237,7 +236,7 @@ final class PodControl {
 
     void startNacos2(String name) throws IOException, InterruptedException {
         replace(name, nacos2, templates().names().nacos2());
-        waiting.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
+        waiter.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
     }
 
     /** The end of the log, if the server that this run started has ended by itself. */
@@ -259,7 +258,7 @@ final class PodControl {
                 && Json.text(
                                 api.get(Kind.CONFIG_MAP, templates().names().servers()),
                                 "/data/" + name)
-                        .equals(Server.NONE.key());
+                        .equals(ChosenServer.NONE.key());
     }
 
     private boolean othersRunNacos1(String pod) throws IOException, InterruptedException {
@@ -268,7 +267,9 @@ final class PodControl {
                 .anyMatch(
                         one ->
                                 !one.getKey().equals(pod)
-                                        && one.getValue().asString().equals(Server.NACOS1.key()));
+                                        && one.getValue()
+                                                .asString()
+                                                .equals(ChosenServer.NACOS1.key()));
     }
 
     /** Pauses or resumes peer-finder in the operator's pods. */

@@ -51,7 +51,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     /** Copies the data of a transitional pod in which no server runs. */
     void saveStopped(String pod) throws IOException, InterruptedException {
         if (!workload.keepsData() && hasData(pod)) {
-            save(pod, Templates.MEMBER, PACK, workspace.stoppedData(pod));
+            save(pod, PodTemplates.MEMBER, PACK, workspace.stoppedData(pod));
         }
     }
 
@@ -64,11 +64,16 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
                 Files.exists(workspace.stoppedData(pod))
                         ? workspace.stoppedData(pod)
                         : workspace.runningData(pod);
-        api.exec(pod, Templates.MEMBER, UNPACK, Optional.of(copy), OutputStream.nullOutputStream());
+        api.exec(
+                pod,
+                PodTemplates.MEMBER,
+                UNPACK,
+                Optional.of(copy),
+                OutputStream.nullOutputStream());
     }
 
     private boolean hasData(String pod) throws IOException, InterruptedException {
-        return !api.shell(pod, Templates.MEMBER)
+        return !api.shell(pod, PodTemplates.MEMBER)
                 .text("[ ! -f %s ] || echo yes".formatted(HAS_DATA))
                 .isBlank();
     }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Changes the StatefulSet and the objects around it. Its strategy is OnDelete meanwhile, so a new
  * template restarts nothing. Every change can be repeated.
  */
-record StatefulSetControl(ApiClient api, Waiting waiting, Templates templates) {
+record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     private static final JsonNode ON_DELETE = Json.of(Map.of("type", "OnDelete"));
 
@@ -21,7 +21,7 @@ record StatefulSetControl(ApiClient api, Waiting waiting, Templates templates) {
         return templates.workload();
     }
 
-    private Names names() {
+    private ObjectNames names() {
         return templates.names();
     }
 
@@ -45,23 +45,24 @@ record StatefulSetControl(ApiClient api, Waiting waiting, Templates templates) {
     }
 
     /** From now on, a new pod comes from this template. */
-    void use(Templates.WithSecret next, String secretName)
+    void use(PodTemplates.WithSecret next, String secretName)
             throws IOException, InterruptedException {
         JsonNode current = api.get(Kind.STATEFUL_SET, workload().name());
-        if (Templates.digest(current.at("/spec/template"))
-                .equals(Templates.digest(next.template()))) {
+        if (PodTemplates.digest(current.at("/spec/template"))
+                .equals(PodTemplates.digest(next.template()))) {
             return;
         }
         api.apply(Kind.SECRET, Json.secret(secretName, next.secret()));
         if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
             ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
             names().pods(workload().replicas())
-                    .forEach(pod -> choices.withObject("/data").put(pod, Server.NACOS1.key()));
+                    .forEach(
+                            pod -> choices.withObject("/data").put(pod, ChosenServer.NACOS1.key()));
             api.apply(Kind.CONFIG_MAP, choices);
         }
         long generation =
                 set(next.template(), ON_DELETE, false).at("/metadata/generation").asLong();
-        waiting.until(
+        waiter.until(
                 "the StatefulSet's controller",
                 () ->
                         api.get(Kind.STATEFUL_SET, workload().name())
@@ -90,7 +91,7 @@ record StatefulSetControl(ApiClient api, Waiting waiting, Templates templates) {
     }
 
     /** Says what a new pod of this name will run. */
-    void choose(String pod, Server server) throws IOException, InterruptedException {
+    void choose(String pod, ChosenServer server) throws IOException, InterruptedException {
         api.patch(
                 Kind.CONFIG_MAP,
                 names().servers(),
@@ -108,7 +109,7 @@ record StatefulSetControl(ApiClient api, Waiting waiting, Templates templates) {
         JsonNode template = nacos2.orElse(workload().template());
         // a rolling update would replace any other pod at once, without waiting for its records
         boolean current =
-                pods.stream().allMatch(pod -> pod.digest().equals(Templates.digest(template)));
+                pods.stream().allMatch(pod -> pod.digest().equals(PodTemplates.digest(template)));
         set(template, current ? workload().strategy() : ON_DELETE, false);
         api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());
         if (pods.stream().noneMatch(Pod::isTransitional)) {

@@ -105,7 +105,7 @@ final class WorkloadFindings {
                         ("allow 9848 from clients, 9849 between the servers, and all traffic"
                                         + " between them and the pods labelled %s=%s. Then give"
                                         + " --accept network-policy")
-                                .formatted(Templates.HELPER_LABEL, workload.name()));
+                                .formatted(PodTemplates.HELPER_LABEL, workload.name()));
             }
         }
     }

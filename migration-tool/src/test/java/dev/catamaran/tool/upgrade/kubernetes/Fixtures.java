@@ -108,7 +108,7 @@ final class Fixtures {
         return (ObjectNode) Json.named(set.at("/spec/template/spec/containers"), "server");
     }
 
-    static Templates templates(ObjectNode set) {
-        return new Templates(new Workload(set, "server"), TARGET, NODES);
+    static PodTemplates templates(ObjectNode set) {
+        return new PodTemplates(new Workload(set, "server"), TARGET, NODES);
     }
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param addresses those of the nodes
  */
-record Templates(Workload workload, Kubernetes target, List<String> addresses) {
+record PodTemplates(Workload workload, Kubernetes target, List<String> addresses) {
 
     /** The annotation that tells which of the driver's templates a pod was made from. */
     static final String DIGEST = "catamaran/template";
@@ -55,8 +55,8 @@ record Templates(Workload workload, Kubernetes target, List<String> addresses) {
     /** A pod template, and the variables of the Secret that it names. */
     record WithSecret(ObjectNode template, Map<String, String> secret) {}
 
-    Names names() {
-        return new Names(workload.name());
+    ObjectNames names() {
+        return new ObjectNames(workload.name());
     }
 
     int port() {
@@ -83,8 +83,8 @@ record Templates(Workload workload, Kubernetes target, List<String> addresses) {
                 Map.of("configMap", Map.of("name", names().servers())));
         ObjectNode member = nacos.deepCopy().put("name", MEMBER).put("image", target.image());
         member.remove(List.of("ports", "lifecycle"));
-        supervise(nacos, Server.NACOS1);
-        supervise(member, Server.CATAMARAN);
+        supervise(nacos, ChosenServer.NACOS1);
+        supervise(member, ChosenServer.CATAMARAN);
         // only one of the two runs, so the pod needs hardly more room than before
         if (nacos.has("resources") && !nacos.path("resources").isEmpty()) {
             nacos.withObject("/resources")
@@ -253,7 +253,7 @@ record Templates(Workload workload, Kubernetes target, List<String> addresses) {
         return probe;
     }
 
-    private static void supervise(ObjectNode container, Server server) {
+    private static void supervise(ObjectNode container, ChosenServer server) {
         container.set(
                 "command",
                 Json.of(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The names of the objects that an upgrade adds. The driver's Role lists exactly these. */
-record Names(String statefulSet) {
+record ObjectNames(String statefulSet) {
 
     /** The Job with its rights, input and claim, and the disruption budget. */
     String upgrade() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-class TemplatesTest {
+class PodTemplatesTest {
 
     private static JsonNode container(JsonNode template, String name) {
         return Json.named(template.at("/spec/containers"), name);
@@ -25,7 +25,7 @@ class TemplatesTest {
         return list.valueStream().map(one -> one.path(key).asString()).toList();
     }
 
-    private static Templates.WithSecret transitional(ObjectNode set) {
+    private static PodTemplates.WithSecret transitional(ObjectNode set) {
         return templates(set).transitional(Map.of("nacos-0", SETTINGS), "nacos-companion:8848");
     }
 
@@ -66,7 +66,7 @@ class TemplatesTest {
 
     @Test
     void nacos2GetsWhatItLacksFromASecretAndKeepsTheOperatorsSources() {
-        Templates.WithSecret nacos2 = templates(plain()).nacos2(SETTINGS);
+        PodTemplates.WithSecret nacos2 = templates(plain()).nacos2(SETTINGS);
 
         assertThat(nacos2.secret())
                 .containsOnlyKeys(
@@ -88,8 +88,8 @@ class TemplatesTest {
 
     @Test
     void aHelperIsNoPodOfTheClusterAndSharesNoData() {
-        Templates templates = templates(chart());
-        Templates.WithSecret helper =
+        PodTemplates templates = templates(chart());
+        PodTemplates.WithSecret helper =
                 templates.helper("nacos-companion", SETTINGS.companion(), SETTINGS);
 
         assertThat(helper.template().at("/metadata/labels/app").asString())
@@ -102,16 +102,16 @@ class TemplatesTest {
 
     @Test
     void theDigestTellsTemplatesApartAndSurvivesSaving() throws Exception {
-        String digest = Templates.digest(transitional(plain()).template());
+        String digest = PodTemplates.digest(transitional(plain()).template());
 
         assertThat(
-                        Templates.digest(
+                        PodTemplates.digest(
                                 transitional((ObjectNode) Json.parse(plain().toString()))
                                         .template()))
                 .isEqualTo(digest);
-        assertThat(Templates.digest(transitional(chart()).template())).isNotEqualTo(digest);
+        assertThat(PodTemplates.digest(transitional(chart()).template())).isNotEqualTo(digest);
         assertThat(
-                        Templates.digest(
+                        PodTemplates.digest(
                                 templates(plain())
                                         .transitional(
                                                 Map.of("nacos-1", SETTINGS), "nacos-companion:8848")

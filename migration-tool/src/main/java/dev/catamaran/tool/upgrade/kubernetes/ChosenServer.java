@@ -2,8 +2,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import java.util.Locale;
 
-/** What a pod of the {@link Templates#transitional transitional template} runs. */
-enum Server {
+/** What a pod of the {@link PodTemplates#transitional transitional template} runs. */
+enum ChosenServer {
     NONE(0),
     /** It closes its port and its raft at once, and then waits half a minute for idle threads. */
     NACOS1(3),
@@ -12,7 +12,7 @@ enum Server {
     /** How long it may take to end before it is killed. */
     final int stopSeconds;
 
-    Server(int stopSeconds) {
+    ChosenServer(int stopSeconds) {
         this.stopSeconds = stopSeconds;
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Waits for Kubernetes to do what it was asked to. */
-record Waiting(ObjectReader objects, Duration limit) {
+record Waiter(ObjectReader objects, Duration limit) {
 
     private static final Duration POLL = Duration.ofMillis(300);
 
