@@ -47,7 +47,10 @@ class ArchitectureTest {
                 .allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(40));
     }
 
-    /** A client made elsewhere would have the library's defaults, which include retries. */
+    /**
+     * A client made elsewhere would have the library's defaults, which include retries. A WebSocket
+     * is a connection that only a client from the factory can open.
+     */
     @ArchTest
     static final ArchRule HTTP_CLIENTS_COME_FROM_THE_FACTORY =
             noClasses()
@@ -55,7 +58,8 @@ class ArchitectureTest {
                     .doNotBelongToAnyOf(HttpClientFactory.class)
                     .should()
                     .dependOnClassesThat()
-                    .haveNameMatching(".*\\.(HttpClients|HttpAsyncClients)|java\\.net\\.http\\..*");
+                    .haveNameMatching(
+                            ".*\\.(HttpClients|HttpAsyncClients)|java\\.net\\.http\\.(?!WebSocket).*");
 
     @ArchTest
     static final ArchRule ONLY_THE_NACOS_CLIENT_BUILDS_REQUESTS_FOR_NACOS =

@@ -1,5 +1,9 @@
 package dev.catamaran.tool.live;
 
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.async.H2AsyncClientBuilder;
@@ -8,6 +12,7 @@ import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.util.Timeout;
 
 /**
@@ -43,18 +48,37 @@ public final class HttpClientFactory {
 
     /** A blocking HTTP/1.1 client with a connection pool of the given size. */
     public HttpClientBuilder http1(int connectionsPerServer, int connectionsInTotal) {
+        return http1(
+                PoolingHttpClientConnectionManagerBuilder.create()
+                        // client certificates come from javax.net.ssl.keyStore
+                        .useSystemProperties()
+                        .setMaxConnPerRoute(connectionsPerServer)
+                        .setMaxConnTotal(connectionsInTotal));
+    }
+
+    /** A blocking HTTP/1.1 client for a server with a certificate authority of its own. */
+    public HttpClientBuilder http1(SSLContext tls) {
+        return http1(
+                PoolingHttpClientConnectionManagerBuilder.create()
+                        .setTlsSocketStrategy(new DefaultClientTlsStrategy(tls)));
+    }
+
+    private HttpClientBuilder http1(PoolingHttpClientConnectionManagerBuilder pool) {
         return HttpClients.custom()
                 .setConnectionManager(
-                        PoolingHttpClientConnectionManagerBuilder.create()
-                                // client certificates come from javax.net.ssl.keyStore
-                                .useSystemProperties()
-                                .setDnsResolver(HostNames.RESOLVER)
-                                .setMaxConnPerRoute(connectionsPerServer)
-                                .setMaxConnTotal(connectionsInTotal)
+                        pool.setDnsResolver(HostNames.RESOLVER)
                                 .setDefaultConnectionConfig(connections)
                                 .build())
                 .setDefaultRequestConfig(requests)
                 .disableAutomaticRetries();
+    }
+
+    /** Makes builders of WebSockets, which only the JDK's client has. */
+    public Supplier<WebSocket.Builder> webSockets(SSLContext tls) {
+        HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
+        return () ->
+                client.newWebSocketBuilder()
+                        .connectTimeout(connections.getConnectTimeout().toDuration());
     }
 
     /** An asynchronous HTTP/2 client, for gRPC ports. */

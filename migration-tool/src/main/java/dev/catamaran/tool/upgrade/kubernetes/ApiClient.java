@@ -2,17 +2,17 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -21,8 +21,14 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+import org.apache.hc.core5.util.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -32,16 +38,29 @@ import tools.jackson.databind.JsonNode;
 final class ApiClient implements ObjectReader {
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-    private static final Duration LIMIT = Duration.ofSeconds(15);
-    private static final int ATTEMPTS = 5;
+    private static final Timeout LIMIT = Timeout.ofSeconds(15);
 
-    private final HttpClient http;
+    /** Every call can be repeated, so a busy or restarting API server is waited for. */
+    private static final RetryPolicy<Response> RETRY =
+            RetryPolicy.<Response>builder()
+                    .handle(IOException.class)
+                    .handleResultIf(one -> one.statusCode() == 429 || one.statusCode() >= 500)
+                    .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(4))
+                    .withMaxAttempts(6)
+                    .build();
+
+    private record Response(String request, int statusCode, String body) {}
+
+    private final CloseableHttpClient http;
+    private final Supplier<WebSocket.Builder> webSockets;
     private final URI server;
     private final Path token;
     private final String namespace;
 
-    ApiClient(HttpClient http, URI server, Path token, String namespace) {
-        this.http = http;
+    ApiClient(SSLContext tls, URI server, Path token, String namespace) {
+        HttpClientFactory factory = new HttpClientFactory(LIMIT, LIMIT);
+        this.http = factory.http1(tls).disableRedirectHandling().build();
+        this.webSockets = factory.webSockets(tls);
         this.server = server;
         this.token = token;
         this.namespace = namespace;
@@ -61,11 +80,7 @@ final class ApiClient implements ObjectReader {
             tls.init(null, trust.getTrustManagers(), null);
             String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "");
             return new ApiClient(
-                    HttpClient.newBuilder()
-                            .sslContext(tls)
-                            .version(HttpClient.Version.HTTP_1_1)
-                            .connectTimeout(LIMIT)
-                            .build(),
+                    tls,
                     URI.create(
                             "https://%s:%s"
                                     .formatted(
@@ -81,7 +96,7 @@ final class ApiClient implements ObjectReader {
     @Override
     public Optional<JsonNode> find(Kind kind, String name)
             throws IOException, InterruptedException {
-        HttpResponse<String> answer = send("GET", kind.path(namespace, name), "json", "");
+        Response answer = send("GET", kind.path(namespace, name), "json", "");
         return answer.statusCode() == 404 ? Optional.empty() : Optional.of(Json.parse(ok(answer)));
     }
 
@@ -108,7 +123,7 @@ final class ApiClient implements ObjectReader {
 
     /** Deletes an object, if it exists. */
     void delete(Kind kind, String name) throws IOException, InterruptedException {
-        HttpResponse<String> answer = send("DELETE", kind.path(namespace, name), "json", "");
+        Response answer = send("DELETE", kind.path(namespace, name), "json", "");
         if (answer.statusCode() != 404) {
             ok(answer);
         }
@@ -118,7 +133,7 @@ final class ApiClient implements ObjectReader {
     void delete(Pod pod, int graceSeconds) throws IOException, InterruptedException {
         var options = Json.object().put("gracePeriodSeconds", graceSeconds);
         options.putObject("preconditions").put("uid", pod.uid());
-        HttpResponse<String> answer =
+        Response answer =
                 send("DELETE", Kind.POD.path(namespace, pod.name()), "json", options.toString());
         if (answer.statusCode() != 404 && answer.statusCode() != 409) {
             ok(answer);
@@ -154,44 +169,45 @@ final class ApiClient implements ObjectReader {
                                 + query);
         try {
             new ExecSession(out)
-                    .run(
-                            http.newWebSocketBuilder()
-                                    .connectTimeout(LIMIT)
-                                    .header("Authorization", authorization()),
-                            uri,
-                            input);
+                    .run(webSockets.get().header("Authorization", authorization()), uri, input);
         } catch (IOException e) {
             throw new IOException("in %s/%s: %s".formatted(pod, container, e.getMessage()), e);
         }
     }
 
-    /**
-     * Every call of this class can be repeated, so a busy or restarting API server is waited for.
-     */
-    private HttpResponse<String> send(String method, String path, String type, String body)
+    private Response send(String method, String path, String type, String body)
             throws IOException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                HttpResponse<String> answer =
-                        http.send(
-                                HttpRequest.newBuilder(server.resolve(path))
-                                        .timeout(LIMIT)
-                                        .header("Authorization", authorization())
-                                        .header("Content-Type", "application/" + type)
-                                        .method(method, BodyPublishers.ofString(body))
-                                        .build(),
-                                HttpResponse.BodyHandlers.ofString());
-                if (attempt == ATTEMPTS
-                        || (answer.statusCode() != 429 && answer.statusCode() < 500)) {
-                    return answer;
-                }
-            } catch (IOException e) {
-                if (attempt == ATTEMPTS) {
-                    throw new IOException("the API server does not answer: " + e, e);
-                }
-            }
-            Ticker.SYSTEM.pause(Duration.ofMillis(attempt * 500L));
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
         }
+        try {
+            return Failsafe.with(RETRY)
+                    .get(() -> sendOnce(method, server.resolve(path), type, body));
+        } catch (FailsafeException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw new IOException("the API server does not answer: " + e.getCause(), e);
+        }
+    }
+
+    private Response sendOnce(String method, URI uri, String type, String body) throws IOException {
+        ClassicRequestBuilder request =
+                ClassicRequestBuilder.create(method)
+                        .setUri(uri)
+                        .setHeader("Authorization", authorization());
+        if (!body.isEmpty()) {
+            request.setEntity(body.getBytes(UTF_8), ContentType.create("application/" + type));
+        }
+        return http.execute(
+                request.build(),
+                response ->
+                        new Response(
+                                method + " " + uri.getPath(),
+                                response.getCode(),
+                                response.getEntity() == null
+                                        ? ""
+                                        : EntityUtils.toString(response.getEntity(), UTF_8)));
     }
 
     /** The kubelet renews the token in its file. */
@@ -199,13 +215,12 @@ final class ApiClient implements ObjectReader {
         return "Bearer " + Files.readString(token).strip();
     }
 
-    private static String ok(HttpResponse<String> answer) throws IOException {
+    private static String ok(Response answer) throws IOException {
         if (answer.statusCode() >= 300) {
             throw new IOException(
-                    "Kubernetes refuses %s %s: %s"
+                    "Kubernetes refuses %s: %s"
                             .formatted(
-                                    answer.request().method(),
-                                    answer.uri().getPath(),
+                                    answer.request(),
                                     answer.body().startsWith("{")
                                             ? Json.text(Json.parse(answer.body()), "/message")
                                             : "HTTP " + answer.statusCode()));

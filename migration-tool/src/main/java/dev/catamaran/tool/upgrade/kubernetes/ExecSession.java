@@ -61,7 +61,7 @@ final class ExecSession implements WebSocket.Listener {
             if (status.size() == 0) {
                 throw new IOException(
                         e.getCause() instanceof WebSocketHandshakeException refused
-                                ? "exec is refused with HTTP " + refused.getResponse().statusCode()
+                                ? "exec is refused: " + refused.getCause()
                                 : "exec was cut off: " + e.getCause(),
                         e);
             }
