@@ -3,6 +3,7 @@ package dev.catamaran.server.stack.jraft;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.member.RaftView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,8 +85,13 @@ public final class NewGroups {
     }
 
     private static Stage look(RaftGroup group, Beginning beginning) {
-        if (!group.view().peers().isEmpty()) {
+        RaftView view = group.view();
+        if (!view.peers().isEmpty()) {
             return Stage.VOTES;
+        }
+        if (beginning instanceof Beginning.Votes && !view.leader().isEmpty()) {
+            // the leader's log names the voters; setting them here raises the term, and deposes it
+            return Stage.ASKS;
         }
         if (beginning instanceof Beginning.Votes votes && group.node().isPresent()) {
             LOG.info("begins group={} voters={}", group.name(), votes.voters());
