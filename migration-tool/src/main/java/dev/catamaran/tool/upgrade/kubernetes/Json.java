@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,6 +30,13 @@ final class Json {
     /** The JSON of maps, lists and plain values. */
     static JsonNode of(Object value) {
         return JsonMapper.shared().valueToTree(value);
+    }
+
+    /** The text with sorted keys, since the order of {@code Map.of} differs between processes. */
+    static String canonical(JsonNode node) {
+        return JsonMapper.shared()
+                .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .writeValueAsString(JsonMapper.shared().treeToValue(node, Object.class));
     }
 
     /** The parser's message could quote a secret. */

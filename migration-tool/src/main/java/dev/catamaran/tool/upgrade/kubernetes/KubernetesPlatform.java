@@ -163,7 +163,7 @@ public final class KubernetesPlatform implements Platform {
                 }
             }
             case BACKUP_RUNNING -> pods.prepareStop(pod);
-            case STOP_NACOS1, STOP_NACOS2 -> pods.stop(pod);
+            case STOP_NACOS1, STOP_NACOS2 -> pods.stop(pod, true);
             case STOP_CATAMARAN -> pods.stopMember(pod);
             case PREPARE_CATAMARAN -> {
                 // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
@@ -175,7 +175,7 @@ public final class KubernetesPlatform implements Platform {
             case START_NACOS1 -> pods.start(pod, ChosenServer.NACOS1);
             case START_NACOS2 -> pods.startNacos2(pod);
             case PACK_RECORDS -> {
-                pods.stopped(pod);
+                pods.stopped(pod, false);
                 with.data().save(pod, PodTemplates.MEMBER, onHome("pack"), packedRecords());
             }
             case UNPACK_RECORDS -> changeHome(with, pod, "unpack", Optional.of(packedRecords()));
@@ -203,7 +203,7 @@ public final class KubernetesPlatform implements Platform {
 
     private static void changeHome(Parts with, String pod, String action, Optional<Path> input)
             throws IOException, InterruptedException {
-        with.pods().stopped(pod);
+        with.pods().stopped(pod, false);
         with.set()
                 .api()
                 .exec(

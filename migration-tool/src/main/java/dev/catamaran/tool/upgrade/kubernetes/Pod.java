@@ -75,10 +75,6 @@ record Pod(JsonNode json) {
         return status(container).path("state").has("terminated");
     }
 
-    Instant created() {
-        return Instant.parse(Json.text(json, "/metadata/creationTimestamp"));
-    }
-
     Instant started(String container) {
         return Instant.parse(Json.text(status(container), "/state/running/startedAt"));
     }

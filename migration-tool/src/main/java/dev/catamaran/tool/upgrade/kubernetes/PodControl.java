@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -24,14 +24,11 @@ import tools.jackson.databind.JsonNode;
  */
 final class PodControl {
 
-    /** How long the Java of a Nacos server remembers a peer's address, and a little more. */
-    private static final Duration DNS_CACHE = Duration.ofSeconds(31);
-
     /**
-     * A Nacos server takes a peer for down at the first refused report, but only after several that
-     * time out, as they do once the pod's address is gone. It reports to a peer every 4 s.
+     * How long a Nacos server may use a pod's old address: 30 s in the cache of any DNS server, 30
+     * s in that of Java, and a little more.
      */
-    private static final Duration REFUSING = Duration.ofSeconds(5);
+    private static final Duration DNS_CACHES = Duration.ofSeconds(62);
 
     /** Sends a signal to the processes of a program. It needs no more than BusyBox has. */
     private static final String SIGNAL =
@@ -57,9 +54,6 @@ final class PodControl {
     private final PodTemplates.WithSecret transitional;
     private final PodTemplates.WithSecret nacos2;
     private final Consumer<String> log;
-
-    /** When this run first saw DNS name each young pod, by its UID. */
-    private final Map<String, Long> resolvedMs = new ConcurrentHashMap<>();
 
     /** The mark of this run's latest start of a server in each pod. */
     private final Map<String, String> starts = new ConcurrentHashMap<>();
@@ -105,11 +99,16 @@ final class PodControl {
         data.backUp(pod);
     }
 
-    /** Stops whatever runs in a pod, and leaves a transitional pod with its data. */
-    Pod stop(String name) throws IOException, InterruptedException {
+    /**
+     * Stops whatever runs in a pod, and leaves a transitional pod with its data.
+     *
+     * @param renew see {@link #stopped}
+     */
+    Pod stop(String name, boolean renew) throws IOException, InterruptedException {
         set.choose(name, ChosenServer.NONE);
         Pod pod =
                 waiter.forPod(name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
+        long began = Ticker.SYSTEM.nowMs();
         if (pod.isOriginal()) {
             stopOriginal(pod);
         } else if (pod.isTransitional()) {
@@ -119,7 +118,11 @@ final class PodControl {
                     "while ls /run/catamaran/*.running >/dev/null 2>&1; do sleep 0.2; done");
             data.saveStopped(name);
         }
-        return stopped(name);
+        if (!mayStay(pod, renew) && othersRunNacos1(name)) {
+            log.accept("  waiting until Nacos takes the stopped server for down");
+            pauseUntil(began + refusalTime(templates().addresses().size()).toMillis());
+        }
+        return stopped(name, renew);
     }
 
     /** Stops a member, unless its pod was deleted after FINALIZED and is Nacos 2.x already. */
@@ -128,17 +131,29 @@ final class PodControl {
             if (other.isNacos2() && !other.name().equals(name)) {
                 // the operator's probes may keep Services from a server that has passed its gate
                 waiter.forPod(other.name(), Pod::isReady);
+            } else if (hasBecomeMember(other)) {
+                // it must not return as Nacos 1.x after FINALIZED
+                set.choose(other.name(), ChosenServer.CATAMARAN);
             }
         }
         if (!waiter.forPod(name, pod -> !pod.isDeleted()).isNacos2()) {
-            stop(name);
+            stop(name, false);
         }
+    }
+
+    /** Whether {@code supervise.sh} has started a member in place of the last Nacos 1.x server. */
+    private boolean hasBecomeMember(Pod pod) throws IOException, InterruptedException {
+        return pod.isTransitional()
+                && pod.isRunning()
+                && isChosen(pod.name(), ChosenServer.NACOS1)
+                && api.shell(pod.name(), PodTemplates.MEMBER)
+                        .text("cat /run/catamaran/choice 2>/dev/null; true")
+                        .startsWith(ChosenServer.CATAMARAN.key());
     }
 
     /** The container lives on after Nacos has closed its raft, so its data can be copied whole. */
     private void stopOriginal(Pod pod) throws IOException, InterruptedException {
         int port = templates().port();
-        long began = Ticker.SYSTEM.nowMs();
         // the data ends with the process. It has half a minute left if it is process 1, which
         // ignores this
         String hold = templates().workload().keepsData() ? "" : SIGNAL.formatted("java", "STOP");
@@ -154,14 +169,42 @@ final class PodControl {
                     "  the container has ended early, so its backup is used: "
                             + ended.getMessage());
         }
-        if (othersRunNacos1(pod.name())) {
-            pauseUntil(began + REFUSING.toMillis());
-        }
     }
 
-    /** The pod of a stopped server, made anew if it is not of the present transitional template. */
-    Pod stopped(String name) throws IOException, InterruptedException {
-        Pod pod = replace(name, transitional, templates().names().servers());
+    /**
+     * How long a stopped server's address must refuse connections before its pod may go.
+     *
+     * <p>A Nacos 1.x server reports to one peer every 2 s. Until four reports to a peer have
+     * failed, one that times out makes that peer an owner of services again. A write that is then
+     * forwarded to the vanished address holds a pooled connection for a minute, and at one
+     * processor that is the only one. The limit is the time after which the kubelet may have
+     * restarted the server.
+     */
+    private static Duration refusalTime(int servers) {
+        return Duration.ofSeconds(Math.min(40, 4 * 2 * (servers - 1) + 5));
+    }
+
+    private boolean mayStay(Pod pod, boolean renew) {
+        return renew ? isOf(pod, transitional) : pod.isTransitional();
+    }
+
+    private static boolean isOf(Pod pod, PodTemplates.WithSecret template) {
+        return pod.digest().equals(PodTemplates.digest(template.template()));
+    }
+
+    /**
+     * The transitional pod of a stopped server.
+     *
+     * @param renew whether a pod with an earlier image or earlier settings is replaced. Not on the
+     *     way back: OrderedReady makes no new pod while a lower one is stopped
+     */
+    Pod stopped(String name, boolean renew) throws IOException, InterruptedException {
+        Pod pod =
+                replace(
+                        name,
+                        transitional,
+                        templates().names().servers(),
+                        one -> mayStay(one, renew));
         if (all().stream().anyMatch(Pod::isNacos2)) {
             // after an undo, a deleted pod of Nacos 2.x must still return as such
             set.use(nacos2, templates().names().nacos2());
@@ -172,12 +215,12 @@ final class PodControl {
         return pod;
     }
 
-    private Pod replace(String name, PodTemplates.WithSecret template, String secret)
+    private Pod replace(
+            String name, PodTemplates.WithSecret template, String secret, Predicate<Pod> mayStay)
             throws IOException, InterruptedException {
-        String digest = PodTemplates.digest(template.template());
         while (true) {
             Pod pod = waiter.forPod(name, one -> !one.isDeleted());
-            if (pod.digest().equals(digest)) {
+            if (mayStay.test(pod)) {
                 return pod;
             }
             set.use(template, secret);
@@ -202,25 +245,23 @@ final class PodControl {
                         return host + " is unknown";
                     }
                 });
-        if (pod.created().plus(waiter.limit()).isAfter(Instant.now())) {
-            resolvedMs.putIfAbsent(pod.uid(), Ticker.SYSTEM.nowMs());
-        }
     }
 
     /** Starts Nacos 1.x or a member. */
     void start(String name, ChosenServer server) throws IOException, InterruptedException {
-        Pod pod = stopped(name);
-        if (othersRunNacos1(name)) {
-            // they would hand it a share of the instances, and send that to its old address
-            long due = resolvedMs.getOrDefault(pod.uid(), 0L) + DNS_CACHE.toMillis();
-            if (due > Ticker.SYSTEM.nowMs()) {
-                log.accept("  waiting until Nacos has forgotten the pod's old address");
-                pauseUntil(due);
-                stopped(name);
-            }
+        Pod pod = stopped(name, server == ChosenServer.CATAMARAN);
+        // they would hand it a share of the instances, and send that to its old address
+        while (othersRunNacos1(name) && knownFromMs(pod) > Ticker.SYSTEM.nowMs()) {
+            log.accept("  waiting until Nacos has forgotten the pod's old address");
+            pauseUntil(knownFromMs(pod));
+            pod = stopped(name, false);
         }
         set.choose(name, server);
         starts.put(name, choose(name, server, "true"));
+    }
+
+    private static long knownFromMs(Pod pod) {
+        return pod.started(PodTemplates.MEMBER).plus(DNS_CACHES).toEpochMilli();
     }
 
     /** Returns the mark by which the log tells of this start's end. */
@@ -235,7 +276,7 @@ final class PodControl {
     }
 
     void startNacos2(String name) throws IOException, InterruptedException {
-        replace(name, nacos2, templates().names().nacos2());
+        replace(name, nacos2, templates().names().nacos2(), pod -> isOf(pod, nacos2));
         waiter.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
     }
 
@@ -255,10 +296,13 @@ final class PodControl {
     /** Whether a pod is transitional, and no server was chosen for it. */
     boolean isStopped(String name) throws IOException, InterruptedException {
         return new Pod(api.get(Kind.POD, name)).isTransitional()
-                && Json.text(
-                                api.get(Kind.CONFIG_MAP, templates().names().servers()),
-                                "/data/" + name)
-                        .equals(ChosenServer.NONE.key());
+                && isChosen(name, ChosenServer.NONE);
+    }
+
+    private boolean isChosen(String pod, ChosenServer server)
+            throws IOException, InterruptedException {
+        return Json.text(api.get(Kind.CONFIG_MAP, templates().names().servers()), "/data/" + pod)
+                .equals(server.key());
     }
 
     private boolean othersRunNacos1(String pod) throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -111,7 +112,12 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         variables.forEach((name, value) -> setVariable(member, name, value));
         template.withArray("/spec/containers").add(member);
         Map<String, String> secret = new TreeMap<>();
-        settings.forEach((pod, one) -> secret.put(pod, new String(one.process().toJson(), UTF_8)));
+        settings.forEach(
+                (pod, one) ->
+                        secret.put(
+                                pod,
+                                Json.canonical(
+                                        JsonMapper.shared().readTree(one.process().toJson()))));
         return stamped(template, secret);
     }
 
@@ -319,8 +325,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     /** The digest covers the Secret, because a running pod does not follow its changes. */
     private static WithSecret stamped(ObjectNode template, Map<String, String> secret) {
-        String digest =
-                UUID.nameUUIDFromBytes((template + " " + secret).getBytes(UTF_8)).toString();
+        String text = Json.canonical(Json.of(List.of(template, secret)));
+        String digest = UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
         // a part is enough to tell templates apart, and too little to confirm a guessed secret
         template.withObject("/metadata/annotations").put(DIGEST, digest.substring(0, 8));
         return new WithSecret(template, secret);

@@ -1,11 +1,11 @@
 # Written by catamaran upgrade. Runs this image's server while it is the pod's chosen one, and
 # keeps the container alive otherwise. A new pod takes the choice from a ConfigMap; the driver
 # overrides it in a file, because a mounted ConfigMap follows changes late.
-server=$1 stop_seconds=$2 run=/run/catamaran group=
+server=$1 stop_seconds=$2 run=/run/catamaran choices=/etc/catamaran-servers group=
 
 is_chosen() {
     file=$run/choice
-    [ -f "$file" ] || file=/etc/catamaran-servers/$HOSTNAME
+    [ -f "$file" ] || file=$choices/$HOSTNAME
     read -r choice start <"$file"
     [ "$choice" = "$server" ]
 }
@@ -22,6 +22,14 @@ stop() {
     group=
     rm -f "$run/$server.running"
 }
+
+# Members cannot lead the raft of Nacos 1.4, and neither can a server that has lost its data. So
+# the last such server returns as a member, which the other members then fill.
+if [ "$(grep -lx nacos1 "$choices"/*)" = "$choices/$HOSTNAME" ] && grep -qx catamaran "$choices"/* &&
+    [ -z "$(ls -A /home/nacos/data)" ] && [ ! -f "$run/choice" ]; then
+    echo "the last Nacos 1.x server has lost its data with its pod, so a member starts here"
+    echo catamaran >"$run/$server.next" && mv "$run/$server.next" "$run/choice"
+fi
 
 trap 'stop; exit 0' TERM
 stop

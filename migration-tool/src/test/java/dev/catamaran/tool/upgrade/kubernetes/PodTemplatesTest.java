@@ -49,6 +49,18 @@ class PodTemplatesTest {
                 .isEqualTo("16Mi");
     }
 
+    /** Each run of the driver is another process, and replaces the pods whose digest differs. */
+    @Test
+    void theDigestDoesNotDependOnTheOrderOfKeys() {
+        ObjectNode reordered = plain();
+        ObjectNode server = (ObjectNode) container(reordered.at("/spec/template"), "server");
+        server.set("name", server.remove("name"));
+
+        assertThat(reordered.toString()).isNotEqualTo(plain().toString());
+        assertThat(PodTemplates.digest(transitional(reordered).template()))
+                .isEqualTo(PodTemplates.digest(transitional(plain()).template()));
+    }
+
     @Test
     void aTransitionalPodHasNoPeerFinderAndNoProbeThatRestartsIt() {
         JsonNode template = transitional(chart()).template();

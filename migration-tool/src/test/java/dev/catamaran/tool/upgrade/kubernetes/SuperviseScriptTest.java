@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script of a transitional pod's containers, with its folders moved into a temporary one. */
 @EnabledOnOs(OS.LINUX)
@@ -22,8 +24,14 @@ class SuperviseScriptTest {
     @TempDir Path folder;
     private Process supervisor;
 
+    /** The ConfigMap has one choice for each pod, and the first is this pod's. */
     private void supervise(String chosenByConfigMap, String server) throws IOException {
-        Files.writeString(folder.resolve("pod"), chosenByConfigMap);
+        Path choices = Files.createDirectories(folder.resolve("choices"));
+        String[] pods = chosenByConfigMap.split(" ", -1);
+        for (int i = 0; i < pods.length; i++) {
+            Files.writeString(choices.resolve("nacos-" + i), pods[i]);
+        }
+        Path data = Files.createDirectories(folder.resolve("data"));
         Path entry =
                 Files.writeString(
                         folder.resolve("entry"), "#!/bin/sh\ncd " + folder + "\n" + server);
@@ -31,7 +39,9 @@ class SuperviseScriptTest {
         String script =
                 Json.resource("supervise.sh")
                         .replace("/run/catamaran", folder.toString())
-                        .replace("/etc/catamaran-servers/$HOSTNAME", folder + "/pod")
+                        .replace("/etc/catamaran-servers", choices.toString())
+                        .replace("$HOSTNAME", "nacos-0")
+                        .replace("/home/nacos/data", data.toString())
                         .replace("/home/nacos/bin/docker-startup.sh", entry.toString());
         supervisor =
                 new ProcessBuilder("sh", "-c", script, "supervise", "nacos1", "1")
@@ -69,6 +79,31 @@ class SuperviseScriptTest {
         assertThat(ProcessHandle.of(pid)).isEmpty();
         assertThat(supervisor.isAlive()).isTrue();
         assertThat(folder.resolve("log")).content().doesNotContain("by itself");
+    }
+
+    @Test
+    void theLastNacosServerReturnsAsAMemberIfItsDataIsGone() throws IOException {
+        supervise("nacos1 catamaran none", "touch started");
+
+        until(() -> Files.readString(folder.resolve("choice")).equals("catamaran\n"));
+        assertThat(folder.resolve("started")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nacos1 catamaran catamaran, true",
+        "nacos1 nacos1 catamaran, false",
+        "nacos1 none none, false"
+    })
+    void anyOtherNacosServerReturnsAsItself(String choices, boolean hasData) throws IOException {
+        if (hasData) {
+            Files.createDirectories(folder.resolve("data/protocol"));
+        }
+
+        supervise(choices, "touch started; exec sleep 600");
+
+        until(() -> Files.exists(folder.resolve("started")));
+        assertThat(folder.resolve("choice")).doesNotExist();
     }
 
     @Test
