@@ -146,6 +146,7 @@ public final class Driver {
             // an undo would not bring back instances that have ended, so the operator is asked
             return undoesHarm()
                             && !(e instanceof StepFailedException.InstancesEnded)
+                            && !(e instanceof StepFailedException.HookFailed)
                             && job.progress().current().filter(undo()::applies).isPresent()
                     ? undo(cause)
                     : stop(Outcome.FAILED, cause);
@@ -223,6 +224,11 @@ public final class Driver {
                 return Outcome.UNCONFIRMED;
             }
             StepResult result = result(step, take(step) + watcher.endStep());
+            // a rollback may follow a step that failed with any node out of service
+            returnToService(
+                    job.progress().rollback() && i == steps.size() - 1
+                            ? file.addresses()
+                            : job.mark(JobProgress.NODE).stream().toList());
             job.update(progress -> progress.withDone(result));
             observer.log()
                     .accept(
@@ -236,6 +242,19 @@ public final class Driver {
             return Outcome.PAUSED;
         }
         return job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
+    }
+
+    private void returnToService(List<String> nodes)
+            throws IOException, StepFailedException, InterruptedException {
+        try {
+            for (String node : nodes) {
+                job.once(CommandName.AFTER_NODE, node);
+            }
+        } catch (StepFailedException e) {
+            throw new StepFailedException.HookFailed(
+                    e.getMessage()
+                            + "\nThe server has passed its gate. Repair the hook, and go on");
+        }
     }
 
     /** Takes one step and returns its summary. */

@@ -144,6 +144,7 @@ record Replacement(
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {
+        job.once(CommandName.BEFORE_NODE, node);
         job.stop(step.stop(), node, from);
         for (CommandName between : step.whileStopped()) {
             job.once(between, node);

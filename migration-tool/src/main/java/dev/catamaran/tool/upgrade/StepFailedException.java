@@ -16,16 +16,38 @@ public sealed class StepFailedException extends Exception {
         }
     }
 
+    /** The step has passed its gate, and only the operator's hook has failed. */
+    static final class HookFailed extends StepFailedException {
+        HookFailed(String message) {
+            super(message);
+        }
+    }
+
+    /** Checks have found reasons not to begin. */
+    public static final class Refused extends StepFailedException {
+
+        private final transient List<Finding> findings;
+
+        private Refused(String message, List<Finding> findings) {
+            super(
+                    findings.stream()
+                            .map(Finding::text)
+                            .collect(Collectors.joining("\n  ", message + ":\n  ", "")));
+            this.findings = List.copyOf(findings);
+        }
+
+        public List<Finding> findings() {
+            return findings;
+        }
+    }
+
     public StepFailedException(String message) {
         super(message);
     }
 
     /** A refusal that names every finding. */
-    public static StepFailedException of(String message, List<Finding> findings) {
-        return new StepFailedException(
-                findings.stream()
-                        .map(Finding::text)
-                        .collect(Collectors.joining("\n  ", message + ":\n  ", "")));
+    public static Refused of(String message, List<Finding> findings) {
+        return new Refused(message, findings);
     }
 
     StepFailedException(String message, List<String> problems) {

@@ -112,6 +112,7 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
         if (toNacos1) {
             gate.routeConfigWrites(false);
         }
+        job.once(CommandName.AFTER_NODE, node);
         return new Result(
                 true, "The step was undone: %s runs %s again.".formatted(node, old.title()));
     }

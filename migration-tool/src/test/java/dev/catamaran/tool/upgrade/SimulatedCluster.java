@@ -51,6 +51,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         String version = "1.4.6";
         long answersAtMs;
         boolean checks = true;
+        boolean getsTraffic = true;
         boolean hasMemberState;
         boolean handedOver;
         boolean backedUp;
@@ -504,6 +505,10 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         if (failing.contains(name.key()) || failing.contains(command) || stopsNothing) {
             throw new StepFailedException(command + " ended with exit code 1");
         }
+        if (name.isHook()) {
+            change(command, () -> apply(name, machine(address)));
+            return;
+        }
         change(
                 command,
                 () -> {
@@ -536,6 +541,11 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
                     BACKUP_DATABASE,
                     START_COMPANION,
                     STOP_COMPANION -> {}
+            case BEFORE_NODE -> machine.getsTraffic = false;
+            case AFTER_NODE -> {
+                forbid(!answers(machine), "clients were sent to a stopped server");
+                machine.getsTraffic = true;
+            }
             case SCHEMA -> schemaApplied = true;
             case STOP_NACOS1, STOP_CATAMARAN, STOP_NACOS2 -> stop(machine);
             case START_NACOS1, START_CATAMARAN, START_NACOS2 -> start(machine, software(name));
@@ -560,6 +570,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             forbid(alone && !mayStopAll, "a second server was stopped");
             forbid(alone && phase != Phase.LEGACY, "members were stopped outside LEGACY");
             forbid(!mayStopAll && nowMs - lastJoinMs < SETTLE_MS, "no time to settle");
+            forbid(!mayStopAll && machine.getsTraffic, "a server with traffic was stopped");
             requirePausedChecks(machine);
             boolean otherNacos =
                     machines.stream()

@@ -77,9 +77,10 @@ public final class Simulation implements JobStore {
                         return UpgradeFileReader.parse(
                                 "upgrade.yaml",
                                 Example.SYSTEMD
-                                        .text(members, "/nacos")
-                                        .replace("10m", "2m")
-                                        .replace("on-harm: undo", onHarm));
+                                                .text(members, "/nacos")
+                                                .replace("10m", "2m")
+                                                .replace("on-harm: undo", onHarm)
+                                        + "hooks: {before-node: [drain], after-node: [admit]}\n");
                     } catch (IOException | InvalidFileException e) {
                         throw new AssertionError(e);
                     }
@@ -171,6 +172,7 @@ public final class Simulation implements JobStore {
         for (SimulatedCluster.Machine machine : cluster.machines) {
             assertThat(machine.process).as(which).isEqualTo(software);
             assertThat(machine.checks).as(which).isTrue();
+            assertThat(machine.getsTraffic).as(which).isTrue();
             assertThat(machine.records).as(which).isEqualTo(cluster.acknowledged);
         }
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The driver with {@code on-harm: undo}, on simulated clusters whose new servers are faulty. */
@@ -98,12 +99,38 @@ class UndoTest {
                 assertThat(faulty.cluster.machines)
                         .filteredOn(one -> one.process == old)
                         .hasSize(4 - nth);
-                assertThat(faulty.cluster.machines).allMatch(one -> one.checks);
+                assertThat(faulty.cluster.machines).allMatch(one -> one.checks && one.getsTraffic);
                 assertThat(events(faulty, Event.Kind.UNDO).get(0).atMs() - plantedMs.get())
                         .isLessThan(30_000);
                 faulty.assertEndsOn(Software.NACOS_2, faulty.upgrade(), start + nth);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"before-node, 0", "after-node, 1"})
+    void aFailingHookStopsTheRunAndUndoesNothing(String hook, int members) {
+        cluster.failing.add(hook);
+
+        Result result = run.upgrade();
+
+        assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(result.message()).contains(hook, "exit code 1");
+        assertThat(cluster.machines)
+                .allMatch(one -> one.checks && one.process != Software.NONE)
+                .filteredOn(one -> one.process == Software.CATAMARAN)
+                .hasSize(members);
+        cluster.failing.clear();
+        run.assertEndsOn(Software.NACOS_2, run.upgrade(), hook);
+    }
+
+    @Test
+    void aRollbackReturnsAServerThatAFailedStepLeftOutOfService() {
+        cluster.failing.add("stop-nacos1");
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(cluster.machines).anyMatch(one -> !one.getsTraffic);
+
+        run.assertEndsOn(Software.NACOS_1, run.rollback(), "the rollback");
     }
 
     @Test

@@ -2,12 +2,14 @@ package dev.catamaran.it.upgrade;
 
 import static dev.catamaran.it.upgrade.ContainerRun.CATAMARAN_IMAGE;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +28,12 @@ import org.junit.jupiter.api.Test;
 class ComposeUpgradeIT {
 
     private static final String VERSION = "1.4.2";
+    private static final String HOOKS =
+            """
+            hooks:
+              before-node: [sh, -c, 'echo out $0 >>hooks.log', "{address}"]
+              after-node: [sh, -c, 'echo in $0 >>hooks.log', "{address}"]
+            """;
     private static final List<String> PROGRAMS =
             List.of(
                     "dockerd",
@@ -80,9 +88,14 @@ class ComposeUpgradeIT {
                 "ip",
                 FIXED_ADDRESSES,
                 run -> {
+                    Files.writeString(run.driver.folder().resolve(FILE), HOOKS, APPEND);
                     run.upgradeToTheEnd();
                     run.assertVersion(2);
                     run.assertUndisturbed(run.figures());
+                    run.softly
+                            .assertThat(Files.readString(run.driver.folder().resolve("hooks.log")))
+                            .as("the hooks, around each of the six replacements")
+                            .matches("(out (\\S+)\nin \\2\n){6}");
                 });
     }
 

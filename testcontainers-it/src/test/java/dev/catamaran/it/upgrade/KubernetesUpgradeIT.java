@@ -172,7 +172,7 @@ class KubernetesUpgradeIT {
                 0,
                 when(
                         run,
-                        "start-catamaran (nacos-\\d).*waiting until Nacos",
+                        "start-catamaran (nacos-\\d).*waiting until Nacos has",
                         "kubectl delete pod $1",
                         done),
                 "upgrade",

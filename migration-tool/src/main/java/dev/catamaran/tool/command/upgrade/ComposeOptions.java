@@ -19,7 +19,7 @@ final class ComposeOptions {
             names = "--compose",
             paramLabel = "FILE",
             description =
-                    "Experimental: the Compose file of a cluster that runs on this machine; may be"
+                    "The Compose file of a cluster that runs on this machine; may be"
                             + " repeated, like docker compose -f.")
     private List<Path> files = new ArrayList<>();
 

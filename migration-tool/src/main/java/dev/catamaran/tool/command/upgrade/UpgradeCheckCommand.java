@@ -61,8 +61,8 @@ final class UpgradeCheckCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         try {
             return session.printer().relay(options.launch(session, List.of("upgrade", "check")));
-        } catch (StepFailedException refusal) {
-            return session.printer().refusal(String.valueOf(refusal.getMessage()));
+        } catch (StepFailedException.Refused refusal) {
+            return session.printer().check(CheckResult.of(refusal.findings()));
         }
     }
 }

@@ -16,6 +16,7 @@ import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
+import dev.catamaran.tool.upgrade.live.PlatformWithHooks;
 import dev.catamaran.tool.upgrade.live.ProcessRunner;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
@@ -76,19 +77,24 @@ final class UpgradeOptions {
 
         /** The file's platform, with the output of its commands in a job's folder. */
         Platform platform(Path folder) {
+            ProcessRunner commands = new ProcessRunner(file, directory(), folder);
+            return file.deployment().isEmpty()
+                    ? commands
+                    : new PlatformWithHooks(builtIn(folder), commands);
+        }
+
+        private Platform builtIn(Path folder) {
             if (file.deployment(Compose.class).isPresent()) {
                 return ComposeOptions.platform(this, folder);
             }
             if (file.deployment(Kubernetes.class).isPresent()) {
                 return KubernetesOptions.platform(this, folder);
             }
-            return file.hosts().isPresent()
-                    ? new HostsPlatform(
-                            file,
-                            new CommandProcess(directory(), folder, file.times().command()),
-                            admin,
-                            printer::progress)
-                    : new ProcessRunner(file, directory(), folder);
+            return new HostsPlatform(
+                    file,
+                    new CommandProcess(directory(), folder, file.times().command()),
+                    admin,
+                    printer::progress);
         }
 
         /** The platform before a job exists; a check keeps no output. */
@@ -139,7 +145,7 @@ final class UpgradeOptions {
 
     /** Runs a verb as a Job in Kubernetes, with these options too. */
     JobLauncher.Result launch(Session session, List<String> verb)
-            throws IOException, StepFailedException, InterruptedException {
+            throws IOException, StepFailedException.Refused, InterruptedException {
         List<String> words = new ArrayList<>(verb);
         accepted.stream().sorted().forEach(key -> words.add("--accept=" + key));
         if (json) {

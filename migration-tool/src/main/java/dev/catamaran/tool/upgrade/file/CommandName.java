@@ -24,7 +24,9 @@ public enum CommandName {
     PACK_RECORDS(Target.NODE, Need.ALWAYS),
     UNPACK_RECORDS(Target.NODE, Need.ALWAYS),
     PREPARE_NACOS1(Target.NODE, Need.ALWAYS),
-    START_NACOS1(Target.NODE, Need.ALWAYS);
+    START_NACOS1(Target.NODE, Need.ALWAYS),
+    BEFORE_NODE(Target.NODE, Need.OPTIONAL),
+    AFTER_NODE(Target.NODE, Need.OPTIONAL);
 
     /** Whose variables fill the command's placeholders. */
     enum Target {
@@ -45,6 +47,11 @@ public enum CommandName {
     CommandName(Target target, Need need) {
         this.target = target;
         this.need = need;
+    }
+
+    /** Whether it stands under {@code hooks}, which a file of any platform may have. */
+    public boolean isHook() {
+        return this == BEFORE_NODE || this == AFTER_NODE;
     }
 
     /** Its key in the file. */

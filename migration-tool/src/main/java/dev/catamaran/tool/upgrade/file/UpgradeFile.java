@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param companion empty for a cluster that uses neither configuration nor logins
  * @param commands for each name, the argument lists that are run one after the other
  * @param undoesHarm whether a harmful step is taken back without being asked
- * @param deployment empty for the platform {@code commands}, the only one with commands
+ * @param deployment empty for the platform {@code commands}, the only one with more than hooks
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -83,6 +83,7 @@ public record UpgradeFile(
     /** Whether the platform has this command. */
     public boolean has(CommandName name) {
         return deployment
+                .filter(known -> !name.isHook())
                 .map(known -> known.has(name, companion.isPresent()))
                 .orElseGet(() -> commands.containsKey(name));
     }

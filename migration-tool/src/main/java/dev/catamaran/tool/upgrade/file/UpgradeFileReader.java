@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ public final class UpgradeFileReader {
                     "on-harm",
                     "platform",
                     "commands",
+                    "hooks",
                     "nacos2",
                     "ssh-config",
                     "compose",
@@ -104,22 +106,23 @@ public final class UpgradeFileReader {
                             "the companion runs on a node. Give it the host of one, and another"
                                     + " port.");
         }
+        Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
+        if (deployment.isEmpty()) {
+            YamlValue section =
+                    required(root, keys, "commands", "catamaran upgrade init writes examples.");
+            commands.putAll(commands(section, one -> !one.isHook(), nodes, companion));
+        }
+        YamlValue hooks = keys.get("hooks");
+        if (hooks != null) {
+            commands.putAll(commands(hooks, CommandName::isHook, nodes, companion));
+        }
         return new UpgradeFile(
                 nodes,
                 companion,
                 contextPath(keys.get("context-path")),
                 times(keys),
                 allowedMissing(keys.get("allow-missing")),
-                deployment.isPresent()
-                        ? Map.of()
-                        : commands(
-                                required(
-                                        root,
-                                        keys,
-                                        "commands",
-                                        "catamaran upgrade init writes examples."),
-                                nodes,
-                                companion),
+                commands,
                 choice(keys.get("on-harm"), "stop", "undo").equals("undo"),
                 deployment);
     }
@@ -295,13 +298,16 @@ public final class UpgradeFileReader {
     }
 
     private static Map<CommandName, List<List<String>>> commands(
-            YamlValue section, List<Node> nodes, Optional<Node> companion)
+            YamlValue section,
+            Predicate<CommandName> belongs,
+            List<Node> nodes,
+            Optional<Node> companion)
             throws InvalidFileException {
-        Map<String, YamlValue> keys =
-                section.map(Stream.of(CommandName.values()).map(CommandName::key).toList());
+        List<CommandName> names = Stream.of(CommandName.values()).filter(belongs).toList();
+        Map<String, YamlValue> keys = section.map(names.stream().map(CommandName::key).toList());
         String companionAddress = companion.map(Node::address).orElse("");
         Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
-        for (CommandName name : CommandName.values()) {
+        for (CommandName name : names) {
             boolean needed =
                     name.need == CommandName.Need.ALWAYS
                             || (name.need == CommandName.Need.WITH_COMPANION

@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.companion.PrivateFile;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.StepFailedException.Refused;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -90,10 +91,10 @@ public final class JobLauncher {
      *
      * @param verb its words and options, without the file and the login
      * @param token the members' admin token; may be empty
-     * @throws StepFailedException if the Job could not be started
+     * @throws Refused if the Job could not be started
      */
     public Result run(List<String> verb, Credentials admin, String token)
-            throws IOException, StepFailedException, InterruptedException {
+            throws IOException, Refused, InterruptedException {
         List<String> arguments = new ArrayList<>(verb);
         Map<String, String> input =
                 new HashMap<>(Map.of("upgrade.yaml", SavedText.decode(Files.readAllBytes(source))));
@@ -125,7 +126,7 @@ public final class JobLauncher {
     }
 
     private boolean joinsRunningJob(String arguments)
-            throws IOException, StepFailedException, InterruptedException {
+            throws IOException, Refused, InterruptedException {
         Optional<JsonNode> job = kubectl.find(Kind.JOB, name);
         if (job.isEmpty()) {
             return false;
@@ -201,7 +202,7 @@ public final class JobLauncher {
                         .formatted(name, stopCommand()));
     }
 
-    private Result follow() throws IOException, StepFailedException, InterruptedException {
+    private Result follow() throws IOException, Refused, InterruptedException {
         long waitingSince = Ticker.SYSTEM.nowMs();
         while (true) {
             Optional<JsonNode> job = kubectl.find(Kind.JOB, name);
@@ -226,8 +227,7 @@ public final class JobLauncher {
         }
     }
 
-    private void giveUp(Optional<Pod> pod)
-            throws IOException, StepFailedException, InterruptedException {
+    private void giveUp(Optional<Pod> pod) throws IOException, Refused, InterruptedException {
         String why =
                 "the driver's pod does not start: "
                         + pod.map(Pod::problem)
@@ -329,7 +329,7 @@ public final class JobLauncher {
                 "--cascade=foreground");
     }
 
-    private static StepFailedException refusal(String check, String evidence, String remedy) {
+    private static Refused refusal(String check, String evidence, String remedy) {
         return StepFailedException.of(
                 "the driver cannot start", List.of(new Finding("", check, evidence, remedy)));
     }

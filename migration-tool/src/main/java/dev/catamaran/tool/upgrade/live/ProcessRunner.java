@@ -32,21 +32,17 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder) imple
 
     /** The programs of the file's commands that this machine does not have. */
     public static List<String> missingPrograms(UpgradeFile file, Path directory) {
-        if (file.deployment().isPresent()) {
-            return file.deployment().get().programs().stream()
-                    .filter(program -> !exists(program, directory))
-                    .toList();
+        List<String> missing = new ArrayList<>();
+        file.deployment().ifPresent(known -> missing.addAll(known.programs()));
+        missing.removeIf(program -> exists(program, directory));
+        for (CommandName name : CommandName.values()) {
+            file.commands().getOrDefault(name, List.of()).stream()
+                    .map(arguments -> arguments.get(0))
+                    .filter(program -> !program.contains("{") && !exists(program, directory))
+                    .distinct()
+                    .forEach(program -> missing.add(name.key() + ": " + program));
         }
-        return Stream.of(CommandName.values())
-                .flatMap(
-                        name ->
-                                file.commands().getOrDefault(name, List.of()).stream()
-                                        .map(arguments -> arguments.get(0))
-                                        .filter(program -> !program.contains("{"))
-                                        .filter(program -> !exists(program, directory))
-                                        .map(program -> name.key() + ": " + program))
-                .distinct()
-                .toList();
+        return missing;
     }
 
     private static boolean exists(String program, Path directory) {

@@ -141,7 +141,11 @@ public record Step(Kind kind, int number) {
             case STOP_COMPANION -> List.of(CommandName.STOP_COMPANION);
             case PROVE -> List.of(CommandName.PROVE_NACOS2);
             case CATAMARAN, NACOS2, NACOS1 ->
-                    Stream.of(beforeStop(), List.of(stop()), whileStopped(), List.of(start()))
+                    Stream.of(
+                                    beforeStop(),
+                                    List.of(CommandName.BEFORE_NODE, stop()),
+                                    whileStopped(),
+                                    List.of(start(), CommandName.AFTER_NODE))
                             .flatMap(List::stream)
                             .toList();
             case RESTORE ->

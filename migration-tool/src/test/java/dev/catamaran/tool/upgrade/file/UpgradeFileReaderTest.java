@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.live.ProcessRunner;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,30 @@ class UpgradeFileReaderTest {
     @TempDir Path folder;
 
     @Test
+    void aPlatformWithoutCommandsHasOnlyTheHooksThatAreWritten() throws Exception {
+        UpgradeFile file =
+                UpgradeFileReader.parse(
+                        "u.yaml",
+                        """
+                        platform: compose
+                        compose: {project: p, files: [c.yaml], dir: d, image: "c:1", nacos2-image: "n:2"}
+                        nodes:
+                          - {address: "a:8848", service: one}
+                          - {address: "b:8848", service: two}
+                          - {address: "c:8848", service: three}
+                        companion: none
+                        hooks:
+                          before-node: [./drain, "{service}", "{address}"]
+                        """);
+
+        assertThat(file.arguments(CommandName.BEFORE_NODE, "b:8848"))
+                .containsExactly(List.of("./drain", "two", "b:8848"));
+        assertThat(file.has(CommandName.BEFORE_NODE)).isTrue();
+        assertThat(file.has(CommandName.AFTER_NODE)).isFalse();
+        assertThat(ProcessRunner.missingPrograms(file, folder)).contains("before-node: ./drain");
+    }
+
+    @Test
     void argumentsStayAsWrittenAndValuesAreNotFilledAgain() throws Exception {
         UpgradeFile file = UpgradeFileReader.parse("u.yaml", FILE);
 
@@ -69,6 +94,9 @@ class UpgradeFileReaderTest {
             textBlock =
                     """
                     soak: 2h | sok: 2h | line 6, sok: unknown key
+                    soak: 2h | hooks: {after-step: [x]} | line 6, hooks.after-step: unknown key
+                    soak: 2h | hooks: {after-node: [x, "{pod}"]} | line 6, hooks.after-node: {pod} has no value
+                    stop-catamaran: [x] | before-node: [x] | line 12, commands.before-node: unknown key
                     soak: 2h | soak: 2 | line 6, soak: '2' is not a duration
                     soak: 2h | soak: | line 6, soak: '' is not a duration
                     soak: 2h | companion: none | line 6, companion: this key is also on line 5
