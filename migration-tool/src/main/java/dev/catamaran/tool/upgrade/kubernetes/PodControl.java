@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,17 @@ final class PodControl {
      * s in that of Java, and a little more.
      */
     private static final Duration DNS_CACHES = Duration.ofSeconds(62);
+
+    /**
+     * When Linux gives up a connection attempt. Nacos 1.x replicates instances without a timeout of
+     * its own, and all its calls to that peer wait meanwhile: at one processor it has one
+     * connection for each.
+     */
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(140);
+
+    /** Lists the unanswered connection attempts to a port. */
+    private static final String CONNECTING =
+            "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ':%04X 02 '; true";
 
     /** Sends a signal to the processes of a program. It needs no more than BusyBox has. */
     private static final String SIGNAL =
@@ -175,9 +187,8 @@ final class PodControl {
      * How long a stopped server's address must refuse connections before its pod may go.
      *
      * <p>A Nacos 1.x server reports to one peer every 2 s. Until four reports to a peer have
-     * failed, one that times out makes that peer an owner of services again. A write that is then
-     * forwarded to the vanished address holds a pooled connection for a minute, and at one
-     * processor that is the only one. The limit is the time after which the kubelet may have
+     * failed, one that times out makes that peer an owner of services again, and writes are
+     * forwarded to the vanished address. The limit is the time after which the kubelet may have
      * restarted the server.
      */
     private static Duration refusalTime(int servers) {
@@ -250,18 +261,48 @@ final class PodControl {
     /** Starts Nacos 1.x or a member. */
     void start(String name, ChosenServer server) throws IOException, InterruptedException {
         Pod pod = stopped(name, server == ChosenServer.CATAMARAN);
-        // they would hand it a share of the instances, and send that to its old address
-        while (othersRunNacos1(name) && knownFromMs(pod) > Ticker.SYSTEM.nowMs()) {
-            log.accept("  waiting until Nacos has forgotten the pod's old address");
-            pauseUntil(knownFromMs(pod));
-            pod = stopped(name, false);
+        String said = "";
+        for (String why; !(why = tooEarly(pod)).isEmpty(); pod = current(name)) {
+            if (!why.equals(said)) {
+                log.accept("  waiting until " + why);
+                said = why;
+            }
+            Ticker.SYSTEM.pause(Duration.ofSeconds(2));
         }
+        stopped(name, false);
         set.choose(name, server);
         starts.put(name, choose(name, server, "true"));
     }
 
-    private static long knownFromMs(Pod pod) {
-        return pod.started(PodTemplates.MEMBER).plus(DNS_CACHES).toEpochMilli();
+    private Pod current(String name) throws IOException, InterruptedException {
+        return waiter.forPod(name, Pod::isRunning);
+    }
+
+    /** Why Nacos 1.x servers could not yet reach a server in this pod; empty if they can. */
+    private String tooEarly(Pod pod) throws IOException, InterruptedException {
+        Duration age = Duration.between(pod.started(PodTemplates.MEMBER), Instant.now());
+        if (age.compareTo(DNS_CACHES.plus(CONNECT_LIMIT)) > 0 || !othersRunNacos1(pod.name())) {
+            return "";
+        }
+        if (age.compareTo(DNS_CACHES) < 0) {
+            return "Nacos has forgotten the pod's old address";
+        }
+        for (Pod other : all()) {
+            if (other.isRunning() && isChosen(other.name(), ChosenServer.NACOS1) && isConnecting(other)) {
+                return other.name() + " has given up its call to the old address";
+            }
+        }
+        return "";
+    }
+
+    private boolean isConnecting(Pod pod) throws InterruptedException {
+        try {
+            return !api.shell(pod.name(), nacos())
+                    .text(CONNECTING.formatted(templates().port()))
+                    .isBlank();
+        } catch (IOException unknown) {
+            return true;
+        }
     }
 
     /** Returns the mark by which the log tells of this start's end. */
