@@ -288,7 +288,9 @@ final class PodControl {
             return "Nacos has forgotten the pod's old address";
         }
         for (Pod other : all()) {
-            if (other.isRunning() && isChosen(other.name(), ChosenServer.NACOS1) && isConnecting(other)) {
+            if (other.isRunning()
+                    && isChosen(other.name(), ChosenServer.NACOS1)
+                    && isConnecting(other)) {
                 return other.name() + " has given up its call to the old address";
             }
         }
