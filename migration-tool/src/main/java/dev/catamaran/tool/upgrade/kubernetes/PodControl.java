@@ -260,22 +260,19 @@ final class PodControl {
 
     /** Starts Nacos 1.x or a member. */
     void start(String name, ChosenServer server) throws IOException, InterruptedException {
-        Pod pod = stopped(name, server == ChosenServer.CATAMARAN);
+        String why = tooEarly(stopped(name, server == ChosenServer.CATAMARAN));
         String said = "";
-        for (String why; !(why = tooEarly(pod)).isEmpty(); pod = current(name)) {
+        while (!why.isEmpty()) {
             if (!why.equals(said)) {
                 log.accept("  waiting until " + why);
                 said = why;
             }
             Ticker.SYSTEM.pause(Duration.ofSeconds(2));
+            why = tooEarly(waiter.forPod(name, Pod::isRunning));
         }
         stopped(name, false);
         set.choose(name, server);
         starts.put(name, choose(name, server, "true"));
-    }
-
-    private Pod current(String name) throws IOException, InterruptedException {
-        return waiter.forPod(name, Pod::isRunning);
     }
 
     /** Why Nacos 1.x servers could not yet reach a server in this pod; empty if they can. */
