@@ -18,7 +18,7 @@ final class KubernetesOptions {
     @Option(
             names = "--statefulset",
             paramLabel = "NAME",
-            description = "The StatefulSet of a cluster, in the current context of" + " kubectl.")
+            description = "The StatefulSet of a cluster, in the current context of kubectl.")
     private @Nullable String statefulSet;
 
     @Option(

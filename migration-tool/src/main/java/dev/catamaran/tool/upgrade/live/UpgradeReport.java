@@ -196,7 +196,7 @@ public record UpgradeReport(
         List<String> remains = new ArrayList<>();
         if (done.contains(Step.of(Step.Kind.BACKUP))) {
             remains.add(
-                    "before.jsonl, beside this report, has the persistent records from before the"
+                    "before.jsonl, in the job's folder, has the persistent records from before the"
                             + " upgrade.");
         }
         if (done.contains(Step.of(Step.Kind.SCHEMA))) {
