@@ -1,11 +1,14 @@
 #!/bin/bash
-# Three systemd hosts that run a Nacos 1.x cluster on MySQL 8, in network namespaces with no route
+# Three systemd hosts that run a Nacos cluster on MySQL 8, in network namespaces with no route
 # out. The hosts are 10.42.0.11 to 10.42.0.13. The operator's namespace, with MySQL, is 10.42.0.1.
 # Needs root, debootstrap, systemd-nspawn, iproute2 and ssh.
 #
 #   hosts.sh up DIR nacos=ARCHIVE java8=DIR mysql=DIR [OPTION=VALUE]...
 #       logins=off|file|option  off (default), on in application.properties, or on only by -D
 #       start=unit|script       the Type=forking unit "nacos" (default), or bare startup.sh
+#       mode=cluster|standalone a standalone server has only host 1
+#       storage=mysql|derby     Derby only for a standalone server
+#       earlier=ARCHIVE         a Nacos 1.4 that runs in the home first, and gets some records
 #       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
@@ -113,8 +116,9 @@ CREATE DATABASE nacos CHARACTER SET utf8mb4;
 CREATE USER nacos IDENTIFIED BY '$(cat "$dir/db-password")';
 GRANT ALL ON nacos.* TO nacos;
 USE nacos;
-$(tar -xzOf "$nacos" nacos/conf/nacos-mysql.sql)
-UPDATE users SET password = '$PASSWORD_HASH';
+$(tar -xzOf "$nacos" --wildcards 'nacos/conf/*mysql*.sql')
+REPLACE INTO users VALUES ('nacos', '$PASSWORD_HASH', TRUE);
+REPLACE INTO roles VALUES ('nacos', 'ROLE_ADMIN');
 INSERT INTO users VALUES ('application', '$PASSWORD_HASH', TRUE);
 INSERT INTO roles VALUES ('application', 'writers');
 INSERT INTO permissions VALUES ('writers', ':*:*', 'rw'), ('writers', 'public:*:*', 'rw');
@@ -150,16 +154,17 @@ install_system() {
     echo 'operator ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/operator"
 }
 
+# install_nacos N ARCHIVE
 install_nacos() {
     local root=$dir/host$1/root
     local conf=$root/opt/nacos/conf
-    tar -xzf "$nacos" -C "$root/opt"
-    for peer in $HOSTS; do echo "$NET.1$peer:8848"; done >"$conf/cluster.conf"
+    tar -xzf "$2" -C "$root/opt"
+    [ "$mode" = standalone ] || for peer in $HOSTS; do echo "$NET.1$peer:8848"; done >"$conf/cluster.conf"
     # Nacos 1.3 names the database login without an index.
     local index=.0
     grep -q 'db\.user\.0' "$conf/application.properties" || index=
-    cat >>"$conf/application.properties" <<PROPERTIES
-
+    echo >>"$conf/application.properties"
+    [ "$storage" = derby ] || cat >>"$conf/application.properties" <<PROPERTIES
 spring.datasource.platform=mysql
 db.num=1
 db.url.0=jdbc:mysql://$NET.1:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true&useUnicode=true&useSSL=false&allowPublicKeyRetrieval=true&serverTimezone=$timezone
@@ -170,6 +175,9 @@ PROPERTIES
     if [ "$logins" = file ]; then
         sed -i 's/^\(nacos.core.auth.enabled\)=false/\1=true/' "$conf/application.properties"
     fi
+    # from 2.2.1 on, logins need these, and the archive has none
+    sed -i "s/^\\(nacos.core.auth.plugin.nacos.token.secret.key=\\)\\s*$/\\1${secret}/
+        s/^\\(nacos.core.auth.server.identity.\\(key\\|value\\)=\\)\\s*$/\\1${identity}/" "$conf/application.properties"
     chroot "$root" chown -R nacos:nacos /opt/nacos
     [ "$start" = unit ] || return 0
     cat >"$root/etc/systemd/system/nacos.service" <<UNIT
@@ -182,7 +190,7 @@ Type=forking
 User=nacos
 Environment=JAVA_HOME=$JAVA8 JAVA_OPT=$java_opt
 WorkingDirectory=/opt/nacos
-ExecStart=/opt/nacos/bin/startup.sh
+ExecStart=/opt/nacos/bin/startup.sh -m $mode
 ExecStop=/opt/nacos/bin/shutdown.sh
 SuccessExitStatus=143
 Restart=on-failure
@@ -219,29 +227,83 @@ start_nacos() {
         "${ssh[@]}" sudo systemctl enable --quiet --now nacos
     else
         "${ssh[@]}" "cd /opt/nacos && sudo -u nacos JAVA_HOME=$JAVA8 JAVA_OPT=$java_opt" \
-            'bin/startup.sh >/dev/null 2>&1'
+            "bin/startup.sh -m $mode >/dev/null 2>&1"
     fi
+}
+
+start_servers() {
+    for n in $HOSTS; do start_nacos "$n"; done
+    for n in $HOSTS; do
+        wait_for 600 "Nacos on host $n" \
+            run curl --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
+    done
+    [ "$mode" = cluster ] || return 0
+    # A new cluster is still starting for half a minute. Each server loads another's instances, with
+    # their old heartbeat times. And 1.4 changes its raft, while a late server misses writes.
+    local home
+    for n in $HOSTS; do
+        home=$dir/host$n/root/opt/nacos
+        wait_for 120 "Nacos on host $n to load the others' instances" \
+            grep -qE 'load (snapshot )?data success' "$home"/logs/*-distro.log
+        [[ $1 != *-1.* ]] || [ ! -e "$home/conf/1.4.0-ipv6_support-update.sql" ] ||
+            wait_for 120 "Nacos on host $n to leave the old raft" \
+                grep -q 'close old raft' "$home/logs/naming-raft.log"
+    done
+}
+
+# call METHOD PATH CURL-OPTION...: at host 1, as the admin
+call() {
+    run curl --noproxy '*' -fsSm 20 -H "Authorization: Bearer $token" -X "$1" "http://$NET.11:8848/nacos/v1/$2" "${@:3}"
+}
+
+log_in() {
+    token=$(run curl --noproxy '*' -fsm 20 "http://$NET.11:8848/nacos/v1/auth/users/login" -d 'username=nacos&password=test-password' |
+        sed -E 's/.*"accessToken":"([^"]+)".*/\1/') && [ -n "$token" ]
+}
+
+# Writes records to the earlier release, and restarts all servers as the later one on the same home.
+grow() {
+    wait_for 60 "the admin's login" log_in
+    wait_for 60 "a first write" call POST ns/service -d 'serviceName=grown-empty&protectThreshold=0.3&metadata=team=a'
+    call POST ns/service -d 'serviceName=grown&protectThreshold=0.5&metadata=team=b'
+    for n in 1 2 3 4 5; do
+        call POST ns/instance -d "serviceName=grown&ip=127.22.0.$n&port=8080&weight=$n&ephemeral=false"
+        sleep 1
+    done
+    for n in $HOSTS; do on "$n" systemctl kill --signal=KILL nacos && on "$n" systemctl stop nacos; done
+    for n in $HOSTS; do
+        rm -r "$dir/host$n/root/opt/nacos/logs"
+        install_nacos "$n" "$nacos"
+    done
+    start_servers "$nacos"
 }
 
 up() {
     nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
+    mode=cluster storage=mysql earlier=''
     for option in "$@"; do
         case $option in
-        nacos=* | java8=* | java17=* | mysql=*)
+        nacos=* | earlier=* | java8=* | java17=* | mysql=*)
             [ -e "${option#*=}" ] || fail "$option: no such file or folder"
             printf -v "${option%%=*}" %s "$(realpath "${option#*=}")"
             ;;
-        logins=off | logins=file | logins=option | start=unit | start=script | timezone=?*)
+        logins=off | logins=file | logins=option | start=unit | start=script | timezone=?* | \
+            mode=cluster | mode=standalone | storage=mysql | storage=derby)
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
         setting=?*=*) settings+=("${option#*=}") ;;
         *) fail "unknown option $option; run hosts.sh without arguments for help" ;;
         esac
     done
-    [ -f "$nacos" ] || fail "nacos= must name the .tar.gz of a Nacos 1.x"
+    [ -f "$nacos" ] || fail "nacos= must name the .tar.gz of a Nacos"
     [ -x "$java8/bin/java" ] && [ -n "$java8" ] || fail "java8= must name a Java home"
     [ -x "$mysql/bin/mysqld" ] && [ -n "$mysql" ] || fail "mysql= must name a folder with bin/mysqld"
     [ -n "$java17" ] || java17=$(dirname "$(dirname "$(realpath "$(command -v java)")")")
+    secret='' identity=''
+    if [ "$logins" != off ] && [[ $nacos = *-2.* ]]; then
+        secret=SecretKey012345678901234567890123456789012345678901234567890123456789 identity=serverIdentity
+    fi
+    [ "$mode" = cluster ] || HOSTS=1
     [ "$logins" != option ] || java_opt=-Dnacos.core.auth.enabled=true
     [ ! -e "/run/netns/$name" ] && [ ! -e "$dir/host1" ] || fail "$dir is up; run 'down' first"
 
@@ -253,27 +315,14 @@ up() {
     make_ssh_config
     for n in $HOSTS; do
         install_system "$n"
-        install_nacos "$n"
+        install_nacos "$n" "${earlier:-$nacos}"
         boot "$n"
     done
-    start_mysql
-    for n in $HOSTS; do start_nacos "$n"; done
-    for n in $HOSTS; do
-        wait_for 600 "Nacos on host $n" \
-            run curl --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
-    done
-    # A new cluster is still starting for half a minute. Each server loads another's instances, with
-    # their old heartbeat times. And 1.4 changes its raft, while a late server misses writes.
-    local home
-    for n in $HOSTS; do
-        home=$dir/host$n/root/opt/nacos
-        wait_for 120 "Nacos on host $n to load the others' instances" \
-            grep -qE 'load (snapshot )?data success' "$home"/logs/*-distro.log
-        [ ! -e "$home/conf/1.4.0-ipv6_support-update.sql" ] ||
-            wait_for 120 "Nacos on host $n to leave the old raft" \
-                grep -q 'close old raft' "$home/logs/naming-raft.log"
-    done
-    echo "Nacos is up at $NET.11:8848, $NET.12:8848 and $NET.13:8848; ssh -F $dir/ssh_config"
+    [ "$storage" = derby ] || start_mysql
+    start_servers "${earlier:-$nacos}"
+    [ -z "$earlier" ] || grow
+    [ "$storage" = mysql ] || run "$(dirname "$0")/../node/nacos-users.sh" "$NET.11:8848"
+    echo "Nacos is up at port 8848 of the hosts $HOSTS; ssh -F $dir/ssh_config"
 }
 
 down() {
@@ -290,7 +339,7 @@ down() {
         wait_for 60 "host $n to end" eval "! own_pid \"\$dir/host$n/pid\""
         if mountpoint -q "$dir/host$n/root"; then
             mkdir -p "$dir/logs/host$n"
-            (cd "$dir/host$n/root/opt" && find . -mindepth 2 -maxdepth 2 -name logs \
+            (cd "$dir/host$n/root/opt" && find . -mindepth 2 -maxdepth 3 -name logs \
                 -exec cp -r --parents {} "$dir/logs/host$n" \;)
             umount "$dir/host$n/root"
         fi

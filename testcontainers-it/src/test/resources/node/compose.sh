@@ -4,8 +4,9 @@
 #
 #   compose.sh DIR EXAMPLE CACHE CHECKOUT NACOS_DOCKER NACOS1 NACOS2 JAVA8 JAVA17 MYSQL
 #
-# EXAMPLE is hostname or ip, and its file is DIR/project/example/cluster-EXAMPLE.yaml. NACOS1 and
-# NACOS2 are named nacos-server-VERSION.tar.gz, and NACOS_DOCKER/VERSION is nacos-docker of each.
+# EXAMPLE is hostname or ip, and its file is DIR/project/example/cluster-EXAMPLE.yaml; or it is
+# standalone, for standalone-derby.yaml. The source NACOS1 and the target NACOS2
+# are named nacos-server-VERSION.tar.gz, and NACOS_DOCKER/VERSION is nacos-docker of each.
 # The Nacos users are "nacos" (admin) and "application", both with the password "test-password".
 # End it with: node.sh down DIR/node
 set -euo pipefail
@@ -17,6 +18,7 @@ METRICS=management.endpoints.web.exposure.include=prometheus
 here=$(dirname "$(realpath "$0")")
 dir=$(realpath -m "$1") example=$2 cache=$3 checkout=$4 sources=$5 nacos1=$6 nacos2=$7 java8=$8 java17=$9 mysql=${10}
 file=$dir/project/example/cluster-$example.yaml
+[ "$example" != standalone ] || file=$dir/project/example/standalone-derby.yaml
 
 run() { "$here/node.sh" run "$dir/node" "$@"; }
 sql() { run docker exec -i mysql /opt/mysql/bin/mysql --no-defaults -uroot "$@"; }
@@ -32,12 +34,15 @@ wait_for() {
 }
 
 load_images() {
-    local archive
+    local archive java
     run docker load -i "$("$here/images.sh" java "$cache" "$java17")"
     run docker load -i "$(run "$here/images.sh" catamaran "$cache" "$checkout")"
     for archive in "$nacos1" "$nacos2"; do
-        run docker load -i "$("$here/images.sh" nacos "$cache" "$archive" "$sources/$(version "$archive")" "$java8")"
+        java=$java8
+        [[ $(version "$archive") != 3.* ]] || java=$java17
+        run docker load -i "$("$here/images.sh" nacos "$cache" "$archive" "$sources/$(version "$archive")" "$java")"
     done
+    [ "$example" != standalone ] || return 0
     # like the example's MySQL 5.7, it takes native passwords without TLS
     cat >"$dir/Dockerfile" <<'END'
 FROM localhost/java:17
@@ -53,7 +58,13 @@ copy_example() {
     mkdir "$dir/project"
     cp -r "$sources/$(version "$nacos1")"/{example,env} "$dir/project"
     sed -Ei "s|image: nacos/nacos-server.*|image: localhost/nacos-server:$(version "$nacos1")|
-        s|image: nacos/nacos-mysql.*|image: localhost/mysql:8|" "$file"
+        s#image: (nacos/nacos-|example/)mysql.*#image: localhost/mysql:8#
+        /^    build:/,/dockerfile:/d; s|\"mysqladmin\".*|\"true\" ]|" "$file"
+    if [ "$example" = standalone ]; then
+        sed -i '/^  prometheus:/,$d; s/^\( *\)- MODE=standalone/&\n\1- NACOS_AUTH_ENABLE=true/' "$file"
+        printf '\n%s\n' "$FORM_SIZE" >>"$dir/project/example/init.d/custom.properties"
+        return
+    fi
     printf '\n%s' JVM_XMS=256m JVM_XMX=512m JVM_XMN=128m NACOS_AUTH_ENABLE=true >>"$dir/project/env/nacos-$example.env"
     if grep -q custom.properties "$file"; then
         printf '\n%s\n' "$FORM_SIZE" >>"$dir/project/example/init.d/custom.properties"
@@ -74,7 +85,7 @@ start_nacos() {
     for n in 1 2 3; do
         wait_for "nacos$n" run docker exec "nacos$n" curl -fsm 5 http://127.0.0.1:8848/nacos/v1/console/health/readiness
         # a new cluster of 1.4 changes its raft, while a late server misses writes
-        wait_for "nacos$n to leave the old raft" run docker exec "nacos$n" grep -q 'close old raft' logs/naming-raft.log
+        [[ $(version "$nacos1") != 1.* ]] || wait_for "nacos$n to leave the old raft" run docker exec "nacos$n" grep -q 'close old raft' logs/naming-raft.log
     done
 }
 
@@ -83,5 +94,10 @@ mkdir -p "$dir/node/.docker/cli-plugins"
 ln -s "$(run sh -c 'command -v docker-compose')" "$dir/node/.docker/cli-plugins/"
 load_images
 copy_example
-start_database
-start_nacos
+if [ "$example" = standalone ]; then
+    run docker compose -f "$file" up -d
+    run "$here/nacos-users.sh" 10.244.0.1:8848
+else
+    start_database
+    start_nacos
+fi

@@ -5,7 +5,8 @@
 #
 #   kubernetes.sh DIR EXAMPLE CACHE CHECKOUT NACOS_DOCKER NACOS1 NACOS2 JAVA8 JAVA17 MYSQL NACOS_K8S
 #
-# EXAMPLE is quick-start, or chart for the Helm chart in DIR/chart. Either StatefulSet is named nacos.
+# EXAMPLE is quick-start, chart for the Helm chart in DIR/chart, or standalone for that chart with
+# one server on Derby. Each StatefulSet is named nacos.
 # NACOS_K8S has deploy, helm and plugin of nacos-k8s. The other arguments are those of compose.sh.
 # End it with: node.sh down DIR/node
 set -euo pipefail
@@ -14,6 +15,9 @@ NODE_IP=10.244.0.1
 PEER_FINDER=localhost/nacos-peer-finder-plugin
 VARIABLES=(JVM_XMS=256m JVM_XMX=512m JVM_XMN=128m NACOS_AUTH_ENABLE=true
     "JAVA_OPT=-Dserver.tomcat.max-http-form-post-size=10MB -Dmanagement.endpoints.web.exposure.include=prometheus")
+# from 2.2.1 on, logins need these, and the image has none
+KEYS=(NACOS_AUTH_IDENTITY_KEY=serverIdentity NACOS_AUTH_IDENTITY_VALUE=security
+    NACOS_AUTH_TOKEN=SecretKey012345678901234567890123456789012345678901234567890123456789)
 
 [ $# = 11 ] || { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
 here=$(dirname "$(realpath "$0")")
@@ -111,7 +115,7 @@ start_chart() {
     for n in 0 1 2; do add_volume "data-$n" manual; done
     cp -r "$manifests/helm" "$dir/chart"
     adapt "$dir/chart/templates/statefulset.yaml"
-    run helm install nacos "$dir/chart" --server-side=false -f - >/dev/null <<END
+    run helm install nacos "$dir/chart" --server-side=false -f - "$@" >/dev/null <<END
 global: {mode: cluster}
 persistence: {enabled: true}
 nacos:
@@ -122,16 +126,25 @@ nacos:
 END
 }
 
+start_standalone() {
+    start_chart --set global.mode=standalone,nacos.replicaCount=1,nacos.storage.type=embedded
+    # the chart's probe keeps the Service from its server for three minutes
+    run kubectl patch service nacos-cs -p '{"spec":{"publishNotReadyAddresses":true}}'
+    run "$here/nacos-users.sh" nacos-cs.default.svc.cluster.local:8848
+}
+
 mkdir -p "$dir"
+[[ $(version "$nacos1") = 1.* ]] || VARIABLES+=("${KEYS[@]}")
 build_images
 "$here/node.sh" up "$dir/node" kubernetes
 for archive in "${archives[@]}"; do "$here/node.sh" load "$dir/node" "$archive"; done
 rm "$dir/images.tar"
-start_database
+[ "$example" = standalone ] || start_database
 add_volume driver ""
 "start_${example//-/_}"
+[ "$example" != standalone ] || exit 0
 for n in 0 1 2; do
     wait_for "nacos-$n" run kubectl exec "nacos-$n" -- curl -fsm 5 http://127.0.0.1:8848/nacos/v1/console/health/readiness
     # a new cluster of 1.4 changes its raft, while a late server misses writes
-    wait_for "nacos-$n to leave the old raft" run kubectl exec "nacos-$n" -- grep -q 'close old raft' logs/naming-raft.log
+    [[ $(version "$nacos1") != 1.* ]] || wait_for "nacos-$n to leave the old raft" run kubectl exec "nacos-$n" -- grep -q 'close old raft' logs/naming-raft.log
 done

@@ -3,7 +3,9 @@ package dev.catamaran.tool.companion;
 import static java.util.Map.entry;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.Setting.Fate;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -122,6 +124,8 @@ final class CarriedSettings {
     private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w./:,+|%-]*");
 
     private final NacosProperties member;
+    private final boolean direct;
+    private final boolean nacos1;
     private final List<Setting> fates = new ArrayList<>();
     private final SortedMap<String, String> properties = new TreeMap<>();
     private final List<String> options = new ArrayList<>();
@@ -130,10 +134,14 @@ final class CarriedSettings {
     /**
      * Decides for all settings.
      *
-     * @param environment the variables of the 1.x process; none if it was not read
+     * @param database the settings of the old server
      */
-    CarriedSettings(NacosProperties member, Map<String, String> environment) {
-        this.member = member;
+    CarriedSettings(DatabaseSettings database) {
+        this.member = database.properties();
+        this.direct = database.direct();
+        this.nacos1 = !direct || database.nacos1();
+        Map<String, String> environment =
+                database.process().map(ProcessSettings::environment).orElse(Map.of());
         Set<String> keys = new TreeSet<>(member.keys());
         keys.addAll(WELL_KNOWN);
         keys.addAll(RENAMED.keySet());
@@ -179,7 +187,8 @@ final class CarriedSettings {
             String start = key.replaceFirst("(?s)[^\\w.-].*", "");
             return Setting.unnecessary(start + "...", source, "this is no key that Nacos reads");
         }
-        if (REWRITTEN.matcher(key).matches()) {
+        if (REWRITTEN.matcher(key).matches()
+                || (direct && key.equals(CompanionSettings.TRUST_AGENT))) {
             return Setting.carried(key, source, "");
         }
         if (key.equals(CompanionSettings.OLD_SECRET)) {
@@ -215,16 +224,16 @@ final class CarriedSettings {
     /** How behaviour changes although, or because, this value was set. */
     private Optional<String> loss(String key, String value) {
         boolean on = member.isOn(key);
-        if (key.equals("nacos.naming.expireInstance") && !on) {
+        if (key.equals("nacos.naming.expireInstance") && !on && !direct) {
             return Optional.of("members expire silent instances; only Nacos 2.x gets this key");
         }
-        if (key.equals("nacos.naming.empty-service.auto-clean") && !on) {
+        if (key.equals("nacos.naming.empty-service.auto-clean") && !on && nacos1) {
             return Optional.of("Nacos 2.x always removes services without instances");
         }
-        if (key.equals("nacos.istio.mcp.server.enabled") && on) {
+        if (key.equals("nacos.istio.mcp.server.enabled") && on && !direct) {
             return Optional.of("members do not feed Istio; only Nacos 2.x gets this key");
         }
-        if (key.equals("management.server.port")) {
+        if (key.equals("management.server.port") && !direct) {
             return Optional.of(
                     "members serve metrics on the HTTP port; only Nacos 2.x gets this key");
         }

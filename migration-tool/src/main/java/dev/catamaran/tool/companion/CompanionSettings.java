@@ -36,6 +36,7 @@ final class CompanionSettings {
     static final String OLD_EXPIRY = AUTH + "default.token.expire.seconds";
     static final String IDENTITY_KEY = AUTH + "server.identity.key";
     static final String IDENTITY_VALUE = AUTH + "server.identity.value";
+    static final String TRUST_AGENT = AUTH + "enable.userAgentAuthWhite";
     private static final int MIN_KEY_BYTES = 32;
 
     private static final Pattern ESSENTIAL =
@@ -60,6 +61,7 @@ final class CompanionSettings {
                     AUTH + "server.identity.",
                     SECRET);
 
+    private final DatabaseSettings database;
     private final NacosProperties member;
     private final String where;
     private final CarriedSettings carried;
@@ -72,17 +74,15 @@ final class CompanionSettings {
      * @param where the member's home, for messages
      */
     CompanionSettings(DatabaseSettings database, String where) {
+        this.database = database;
         this.member = database.properties();
         this.where = where;
-        this.carried =
-                new CarriedSettings(
-                        member,
-                        database.process().map(process -> process.environment()).orElse(Map.of()));
+        this.carried = new CarriedSettings(database);
         for (Runnable part :
                 List.<Runnable>of(
                         this::requireEssentials,
                         this::copyContextPath,
-                        () -> copyDatabase(database),
+                        this::copyDatabase,
                         this::copyLogin)) {
             try {
                 part.run();
@@ -118,6 +118,9 @@ final class CompanionSettings {
      * @param base the distribution's own settings
      */
     SortedMap<String, String> forCompanion(Map<String, String> base) throws Refusal {
+        if (database.standalone() && database.embedded()) {
+            throw new Refusal(embeddedStorage().text());
+        }
         SortedMap<String, String> all = forSuccessor(base);
         all.keySet().removeIf(NOT_FOR_COMPANION.asMatchPredicate());
         all.put("nacos.core.member.lookup.type", "file");
@@ -134,7 +137,9 @@ final class CompanionSettings {
         // the distribution's access log records tokens and is never pruned
         all.put("server.tomcat.accesslog.enabled", "false");
         // from 2.3 on, Nacos would refuse long metadata and data ids beyond ASCII, which 1.x takes
-        all.putIfAbsent("nacos.core.param.check.enabled", "false");
+        if (database.process().filter(read -> read.version().matches("2\\.[3-9]\\..*")).isEmpty()) {
+            all.putIfAbsent("nacos.core.param.check.enabled", "false");
+        }
         all.put("nacos.core.member.lookup.type", "file");
         Set<String> replaced =
                 carried.properties().keySet().stream()
@@ -158,7 +163,7 @@ final class CompanionSettings {
         settings.put(CONTEXT_PATH, "/" + path);
     }
 
-    private void copyDatabase(DatabaseSettings database) {
+    private void copyDatabase() {
         String platform = database.platform();
         if (!platform.equals("mysql") && !platform.equals("derby")) {
             found(
@@ -169,12 +174,9 @@ final class CompanionSettings {
             return;
         }
         if (database.embedded()) {
-            found(
-                    "embedded-storage",
-                    where
-                            + " keeps its configuration in embedded Derby, which a companion cannot"
-                            + " share",
-                    DatabaseSettings.embeddedRemedy(where));
+            if (!database.standalone()) {
+                findings.add(embeddedStorage());
+            }
             return;
         }
         String count = member.get("db.num").orElse("1");
@@ -195,6 +197,17 @@ final class CompanionSettings {
         }
     }
 
+    private Finding embeddedStorage() {
+        return new Finding(
+                "embedded-storage",
+                where
+                        + " keeps its configuration in embedded Derby, which "
+                        + (database.direct()
+                                ? "only a single server takes along"
+                                : "a companion cannot share"),
+                DatabaseSettings.embeddedRemedy(where));
+    }
+
     private void copyLogin() {
         String type = member.get(AUTH + "system.type").orElse("nacos").toLowerCase(Locale.ROOT);
         if (!type.equals("nacos") && !type.equals("ldap")) {
@@ -207,8 +220,9 @@ final class CompanionSettings {
         boolean enabled = member.logins();
         settings.put(AUTH + "system.type", type);
         settings.put(NacosProperties.LOGINS, Boolean.toString(enabled));
-        // members prove themselves by the identity pair, which anyone's user agent would bypass
-        settings.put(AUTH + "enable.userAgentAuthWhite", "false");
+        // members prove themselves by the identity pair, which anyone's user agent would bypass;
+        // during a roll, the old servers may have no other proof
+        settings.put(TRUST_AGENT, Boolean.toString(database.direct() && member.isOn(TRUST_AGENT)));
         member.get(EXPIRY, OLD_EXPIRY).ifPresent(seconds -> settings.put(EXPIRY, seconds));
         copySecret(enabled);
         Optional<String> key = member.get("catamaran.identity.key", IDENTITY_KEY);

@@ -23,7 +23,15 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
     /** The limit of URL and headers that Nacos's start scripts set. */
     static final int HEADER_BYTES = 524_288;
 
+    /** Reads one that can be a companion, or follow a member. */
     static Distribution read(Path folder) throws IOException, Refusal {
+        return read(folder, false);
+    }
+
+    /**
+     * With {@code direct} it follows another Nacos, and the driver's planner judges its version.
+     */
+    static Distribution read(Path folder, boolean direct) throws IOException, Refusal {
         Path settings = folder.resolve("conf/application.properties");
         if (!Files.isRegularFile(folder.resolve(JAR)) || !Files.isRegularFile(settings)) {
             throw new Refusal(
@@ -41,13 +49,13 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
                                                      + " Nacos version. Unpack the distribution"
                                                      + " again.")
                                                         .formatted(folder.resolve(JAR))));
-        if (isBefore(version, "2.3.0")) {
+        if (!direct && isBefore(version, "2.3.0")) {
             throw new Refusal(
                     ("%s is Nacos %s, which starts naming and its raft even in config"
                                     + " mode. Use a distribution from 2.3 to 2.5.")
                             .formatted(folder, version));
         }
-        if (!isBefore(version, "3.0.0")) {
+        if (!direct && !isBefore(version, "3.0.0")) {
             throw new Refusal(
                     ("%s is Nacos %s, which rewrites the default namespace in the database"
                                     + " when it starts. Use a distribution from 2.3 to 2.5.")

@@ -16,14 +16,17 @@ import java.util.stream.Stream;
 /** The plugins and the log configuration of a 1.x home, which the next servers do not get. */
 final class HomeExtras {
 
-    /** The start of the SHA-256, without white space, of each file that 1.3.0 to 1.4.8 shipped. */
+    /** The start of the SHA-256, without white space, of each file that 1.3.0 to 2.5.1 shipped. */
     private static final Set<String> STOCK_LOG_CONFIGURATIONS =
             Set.of(
                     "1878b57a443545a1",
                     "f65655bf9d1c961e",
                     "4c7585d525b8e615",
                     "7ed1c8996258c54b",
-                    "7cf0f8ae04f12c11");
+                    "7cf0f8ae04f12c11",
+                    "4169c5d82081fa6d",
+                    "55e767c1fe40e16c",
+                    "b4d324d3f5f69cab");
 
     private HomeExtras() {}
 

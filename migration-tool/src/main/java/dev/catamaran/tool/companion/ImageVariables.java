@@ -30,6 +30,7 @@ public final class ImageVariables {
     private static final Map<String, String> VARIABLE_OF_KEY =
             Map.ofEntries(
                     Map.entry("server.port", "NACOS_APPLICATION_PORT"),
+                    Map.entry(Nacos3Settings.PORT, "NACOS_APPLICATION_PORT"),
                     Map.entry("spring.sql.init.platform", "SPRING_DATASOURCE_PLATFORM"),
                     Map.entry("db.user.0", "MYSQL_SERVICE_USER"),
                     Map.entry("db.password.0", "MYSQL_SERVICE_PASSWORD"),
@@ -61,8 +62,17 @@ public final class ImageVariables {
     private final ProcessSettings process;
     private final NacosProperties old;
     private final CompanionSettings derived;
+    private final boolean nacos3;
+    private final boolean standalone;
 
     public ImageVariables(ProcessSettings process) {
+        this(process, "2.x");
+    }
+
+    /** For the image of this release. */
+    public ImageVariables(ProcessSettings process, String release) {
+        this.nacos3 = release.startsWith("3.");
+        this.standalone = DatabaseSettings.of(process).standalone();
         this.process = process;
         this.old = process.properties();
         this.derived = new CompanionSettings(DatabaseSettings.of(process), "the container");
@@ -87,7 +97,11 @@ public final class ImageVariables {
                 .forEach(key -> old.get(key).ifPresent(value -> settings.put(key, value)));
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
-        return variables(settings);
+        SortedMap<String, String> variables = variables(settings);
+        if (standalone) {
+            variables.put("NACOS_SERVER_IP", SuccessorSettings.STANDALONE_IP);
+        }
+        return variables;
     }
 
     /** For a Nacos 2.x in config mode that is a cluster of itself. */
@@ -109,6 +123,13 @@ public final class ImageVariables {
         SortedMap<String, String> settings = derived.forSuccessor(Map.of());
         // with a warm-up it would wait for ever for a peer to load instances from
         settings.put("nacos.naming.data.warmup", "false");
+        if (nacos3) {
+            settings.putAll(Nacos3Settings.forTrial());
+        }
+        if (DatabaseSettings.of(process).embedded()) {
+            // its own Derby is empty, and so has no user
+            settings.put(NacosProperties.LOGINS, "false");
+        }
         SortedMap<String, String> variables = alone(settings);
         variables.putAll(Map.of("JVM_XMS", "192m", "JVM_XMN", "128m"));
         return variables;
@@ -131,6 +152,9 @@ public final class ImageVariables {
     private SortedMap<String, String> variables(SortedMap<String, String> settings) {
         SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
         settings.put("server.port", port());
+        if (nacos3) {
+            Nacos3Settings.convert(settings);
+        }
         VARIABLE_OF_KEY.forEach(
                 (key, variable) ->
                         Optional.ofNullable(settings.replace(key, "${" + variable + "}"))

@@ -20,12 +20,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the settings of a running Nacos server from {@code /proc} and the files that it loaded. */
 public final class RunningServer {
 
     /** The kernel tells a process's start only to about a second. */
     private static final int START_SLACK_SECONDS = 2;
+
+    /** The variable in which an earlier upgrade has put the settings of a container. */
+    private static final String INLINE = "SPRING_APPLICATION_JSON";
 
     private RunningServer() {}
 
@@ -90,7 +96,7 @@ public final class RunningServer {
                                         : directory.resolve(command.jar())));
         String version = jar.map(read -> read.version().toString()).orElse("");
         try {
-            List<SettingsFile> files = List.of();
+            List<SettingsFile> files = new ArrayList<>();
             // twice, because a file can name the profiles whose files are loaded too
             for (int pass = 0; pass < 2; pass++) {
                 NacosProperties known =
@@ -99,6 +105,9 @@ public final class RunningServer {
                 paths.add(home.toAbsolutePath().resolve("conf/application.properties"));
                 ProcessSettings.locations(known).forEach(at -> paths.add(directory.resolve(at)));
                 files = files(jar, root, paths, started.plusSeconds(START_SLACK_SECONDS));
+            }
+            if (version.matches("[23]\\..*") && environment.containsKey(INLINE)) {
+                files.add(inline(environment.remove(INLINE)));
             }
             return ProcessSettings.of(version, files, command, environment);
         } catch (SchemaException | NacosProperties.UnresolvedException unreadable) {
@@ -136,6 +145,20 @@ public final class RunningServer {
             }
         }
         return files;
+    }
+
+    private static SettingsFile inline(String json) throws Refusal {
+        try {
+            return new SettingsFile(
+                    INLINE,
+                    JsonMapper.shared()
+                            .readValue(json, new TypeReference<TreeMap<String, String>>() {}),
+                    false);
+        } catch (JacksonException quotesSecrets) {
+            throw new Refusal(
+                    "%s is not one object of keys and plain values. Move its settings into conf/application.properties."
+                            .formatted(INLINE));
+        }
     }
 
     /** Where a path of the process is on this machine. */

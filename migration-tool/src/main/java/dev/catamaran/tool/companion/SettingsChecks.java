@@ -4,6 +4,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,9 @@ final class SettingsChecks {
             findings.add(
                     new Finding(
                             "tls",
-                            key + " asks for TLS, which a member does not speak on these ports",
+                            key
+                                    + " asks for TLS, which neither a member nor the driver speaks"
+                                    + " on these ports",
                             "End TLS in a proxy and set it to false on all servers, or move to a"
                                     + " new cluster with 'catamaran migrate'."));
         }
@@ -73,13 +76,7 @@ final class SettingsChecks {
     static List<Finding> ofProcess(ProcessSettings process, boolean logins) {
         NacosProperties settings = process.properties();
         List<Finding> findings = new ArrayList<>();
-        if (settings.isOn("nacos.standalone")) {
-            findings.add(
-                    new Finding(
-                            "standalone",
-                            "the server runs standalone, not in a cluster",
-                            "Ask 'catamaran plan' for the way of a single server."));
-        }
+
         Stream.concat(
                         settings
                                 .get("spring.application.json")
@@ -139,10 +136,11 @@ final class SettingsChecks {
     }
 
     /** What the node itself lacks. */
-    static List<Finding> ofNode(Path home, Optional<Path> nacos) throws IOException {
+    static List<Finding> ofNode(Path home, DatabaseSettings read, Optional<Path> nacos)
+            throws IOException {
         List<Finding> findings = new ArrayList<>();
         Path members = home.resolve("conf/cluster.conf");
-        if (!Files.isRegularFile(members)) {
+        if (!read.standalone() && !Files.isRegularFile(members)) {
             findings.add(
                     new Finding(
                             "member-list",
@@ -158,7 +156,7 @@ final class SettingsChecks {
         }
         try {
             if (nacos.isPresent()) {
-                Distribution.read(nacos.get());
+                Distribution.read(nacos.get(), read.direct());
             }
         } catch (Refusal | SchemaException refusal) {
             String[] sentences = String.valueOf(refusal.getMessage()).split("\\. (?=[A-Z])", 2);

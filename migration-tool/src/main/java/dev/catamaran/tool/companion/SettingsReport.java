@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an upgrade does with the settings of one server, and what would stop it. This is the JSON of
@@ -25,6 +26,7 @@ import java.util.TreeSet;
  * @param logins whether callers must log in; true also if the switch is unreadable
  * @param digests keyed hashes of what must be equal on all nodes; none without a salt
  * @param heapMb the process's {@code -Xmx}; 0 if it is unknown
+ * @param derby whether it is a single server on Derby; absent from what earlier versions saved
  */
 public record SettingsReport(
         boolean logins,
@@ -32,7 +34,17 @@ public record SettingsReport(
         List<Finding> findings,
         Map<String, String> digests,
         int heapMb,
-        List<String> notes) {
+        List<String> notes,
+        @Nullable Boolean derby) {
+    public SettingsReport(
+            boolean logins,
+            List<Setting> settings,
+            List<Finding> findings,
+            Map<String, String> digests,
+            int heapMb,
+            List<String> notes) {
+        this(logins, settings, findings, digests, heapMb, notes, false);
+    }
 
     /**
      * Reports on a home.
@@ -67,7 +79,9 @@ public record SettingsReport(
             if (read.process().isPresent()) {
                 ProcessSettings process = read.process().get();
                 findings.addAll(SettingsChecks.ofProcess(process, logins));
-                SettingsChecks.legacyConsoleLogin(properties, logins).ifPresent(settings::add);
+                SettingsChecks.legacyConsoleLogin(properties, logins)
+                        .filter(lost -> !read.direct() || read.nacos1())
+                        .ifPresent(settings::add);
                 process.files().stream()
                         .filter(ProcessSettings.SettingsFile::changed)
                         .map(file -> file.name() + " was changed after the server started.")
@@ -86,14 +100,15 @@ public record SettingsReport(
                             String.valueOf(conflict.getMessage()).replaceFirst("\\.$", ""),
                             "Name the running server with --pid."));
         }
-        findings.addAll(SettingsChecks.ofNode(home, nacos));
+        findings.addAll(SettingsChecks.ofNode(home, read, nacos));
         return new SettingsReport(
                 logins,
                 settings.stream().distinct().toList(),
                 findings.stream().distinct().toList(),
                 salt.isEmpty() ? Map.of() : digests(derived, logins, salt.getBytes(UTF_8)),
                 read.process().map(process -> process.command().heapMb()).orElse(0),
-                notes);
+                notes,
+                findings.isEmpty() && read.standalone() && read.embedded());
     }
 
     private static Map<String, String> digests(

@@ -19,8 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Configures the Nacos 2.x that takes a member's place. */
+/** Configures the Nacos that takes the place of a member, or of an earlier release. */
 public final class SuccessorSettings {
+
+    /** A standalone server's name for itself. Its raft would stop at any change of address. */
+    public static final String STANDALONE_IP = "127.0.0.1";
 
     private SuccessorSettings() {}
 
@@ -34,9 +37,10 @@ public final class SuccessorSettings {
             Path distribution, Path memberHome, Member address, Map<String, String> environment)
             throws IOException, Refusal {
         try {
+            MemberHome old = MemberHome.read(memberHome, environment);
             return write(
-                    Distribution.read(distribution).folder(),
-                    MemberHome.read(memberHome, environment),
+                    Distribution.read(distribution, old.database().direct()),
+                    old,
                     address,
                     environment);
         } catch (SchemaException e) {
@@ -47,23 +51,30 @@ public final class SuccessorSettings {
     }
 
     private static List<String> write(
-            Path folder, MemberHome member, Member address, Map<String, String> environment)
+            Distribution nacos, MemberHome member, Member address, Map<String, String> environment)
             throws IOException, Refusal {
+        Path folder = nacos.folder();
         Path file = folder.resolve("conf/application.properties");
         Path original = file.resolveSibling("application.properties.dist");
         CompanionSettings derived = member.derive();
-        Properties settings = new Properties();
-        settings.putAll(
+        Map<String, String> settings =
                 derived.forSuccessor(
-                        DatabaseSettings.entries(Files.exists(original) ? original : file)));
+                        DatabaseSettings.entries(Files.exists(original) ? original : file));
         List<String> notes = member.notes(derived, environment);
         settings.put("server.port", Integer.toString(address.port()));
         settings.put("server.tomcat.basedir", folder.toString());
-        settings.put("nacos.inetutils.ip-address", address.host());
+        settings.put(
+                "nacos.inetutils.ip-address",
+                member.database().standalone() ? STANDALONE_IP : address.host());
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
+        if (nacos.version().major() >= 3) {
+            Nacos3Settings.convert(settings);
+        }
+        Properties properties = new Properties();
+        properties.putAll(settings);
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        settings.store(text, "Written by catamaran upgrade home for-nacos2");
+        properties.store(text, "Written by catamaran upgrade home");
         if (!Files.exists(original)) {
             DurableFiles.replace(original, Files.readAllBytes(file));
         }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param records those it can hold
  * @param leftBehind the others, in words
  */
-record Holdable(RecordSet records, List<String> leftBehind) {
+public record Holdable(RecordSet records, List<String> leftBehind) {
 
     static final String AMBIGUOUS_NAME =
             "2.x refuses a name with a second @@, or cuts it off there and writes to another"
@@ -35,13 +35,18 @@ record Holdable(RecordSet records, List<String> leftBehind) {
                     + LossRule.NAME_ALIAS.advice()
                     + ")";
 
-    Holdable {
+    public Holdable {
         requireNonNull(records, "records is null");
         leftBehind = List.copyOf(leftBehind);
     }
 
     static Holdable everything(RecordSet records) {
         return new Holdable(records, List.of());
+    }
+
+    /** The records of a 1.x store that no 2.x server can hold, in words. */
+    public static List<String> leftBehind(RegistryTable table) {
+        return of(RecordSet.of(table)).leftBehind();
     }
 
     static Holdable of(RecordSet all) {

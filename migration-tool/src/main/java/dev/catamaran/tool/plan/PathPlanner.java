@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Plans the ways from one version to another, and says which are closed. Pure: the same situation
@@ -102,6 +103,18 @@ public final class PathPlanner {
     /** The commands that prepare an external database for the wanted version. */
     public static List<String> schemaCommands(Situation s) {
         return Changes.schemaCommands(s, s.to());
+    }
+
+    /** The releases that a roll must pass, the last one included and the first one not. */
+    public static List<MemberVersion> hops(MemberVersion from, MemberVersion to) {
+        List<MemberVersion> all =
+                waypoints(new Situation(from, to, 3, Storage.EXTERNAL, OptionalLong.empty()));
+        return all.subList(1, all.size());
+    }
+
+    /** Whether the later release writes raft logs that the earlier one cannot read. */
+    public static boolean changesRocksDb(MemberVersion from, MemberVersion to) {
+        return !Releases.rocks(from).equals(Releases.rocks(to));
     }
 
     /** Versions to pass, the first and the last included. */

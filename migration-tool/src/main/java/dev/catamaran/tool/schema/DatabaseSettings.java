@@ -132,6 +132,17 @@ public record DatabaseSettings(
         return mayEmbed ? "derby" : "mysql";
     }
 
+    /** Whether the process that was read runs in standalone mode. */
+    public boolean standalone() {
+        return process.isPresent() && properties.isOn("nacos.standalone");
+    }
+
+    /** Whether another Nacos follows that process at once, with no member in between. */
+    public boolean direct() {
+        return standalone()
+                || process.filter(read -> read.version().matches("[23]\\..*")).isPresent();
+    }
+
     /** Whether the configuration is in embedded Derby. */
     public boolean embedded() {
         return platform().equals("derby") || url(0).isEmpty();

@@ -1,10 +1,15 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.plan.SwapPlanner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +65,24 @@ public final class Admission {
                 observer.awaitState(
                         "a healthy cluster",
                         now -> now.unready(Step.of(Step.Kind.PREFLIGHT).allowed()));
-        return JobProgress.of(false, Planner.upgrade(cluster, observer.file()), paused());
+        Way way = observer.file().way();
+        List<Step> steps =
+                way == Way.STAGED
+                        ? Planner.upgrade(cluster, observer.file())
+                        : SwapPlanner.upgrade(
+                                cluster, way, result, way == Way.ROLLING && writesTwice());
+        return JobProgress.of(false, steps, paused());
+    }
+
+    private boolean writesTwice() throws StepFailedException, InterruptedException {
+        List<Stores> stores = new ArrayList<>();
+        observer.await(
+                "the state of the double write",
+                () -> {
+                    stores.addAll(new DoubleWrite(observer).stores().values());
+                    return List.of();
+                });
+        return !stores.stream().allMatch(Stores::isClosed);
     }
 
     /** The progress with which a rollback begins or goes on. */
@@ -73,6 +95,9 @@ public final class Admission {
         ClusterState cluster = observer.state();
         Optional<String> replacing =
                 unfinished.flatMap(job -> job.progress().mark(JobProgress.NODE));
+        if (observer.file().way() != Way.STAGED) {
+            return swapBack(cluster, replacing);
+        }
         refuse("the rollback cannot begin", Planner.rollbackObstacles(cluster, replacing));
         if (unfinished.isEmpty() && !takeOver && cluster.running(Software.CATAMARAN).isEmpty()) {
             throw new StepFailedException("every node runs Nacos 1.x already");
@@ -85,6 +110,49 @@ public final class Admission {
         Optional<String> down = replacing.filter(node -> cluster.node(node).member().isEmpty());
         return down.filter(node -> !cluster.node(node).runs(Software.NACOS_1))
                 .map(node -> back.withMarks(marks -> marks.put(JobProgress.NODE, node)))
+                .orElse(back);
+    }
+
+    private JobProgress swapBack(ClusterState cluster, Optional<String> replacing)
+            throws StepFailedException {
+        Optional<JobProgress> job = unfinished.map(Unfinished::progress);
+        List<Step> steps;
+        Optional<String> first;
+        if (observer.file().way() == Way.SINGLE) {
+            NodeState server = cluster.nodes().get(0);
+            String target = job.map(JobProgress::target).orElse(server.version());
+            if (server.release().isEmpty() && job.isEmpty()) {
+                throw new StepFailedException(
+                        "the rollback cannot begin: "
+                                + String.join("; ", server.problems())
+                                + ". Start the new server, or the old one by hand");
+            }
+            if (!(job.isEmpty()
+                    ? server.runsAtLeast("2.5.0")
+                    : replacing.isPresent() || server.runsAtLeast(target))) {
+                throw new StepFailedException("the server has not been replaced");
+            }
+            steps = List.of(new Step(Step.Kind.RETURN, 0, "", target));
+            first = Optional.of(server.address());
+        } else {
+            steps =
+                    job.flatMap(JobProgress::current)
+                            .map(step -> SwapPlanner.rollback(cluster, step, replacing))
+                            .orElse(List.of());
+            if (steps.isEmpty()) {
+                throw new StepFailedException(
+                        "no server can go back: a roll returns only while it is unfinished, and a"
+                                + " server of the earlier release runs");
+            }
+            // a node that was left half replaced goes back first, while the others keep their
+            // majority
+            first = replacing.filter(node -> !cluster.node(node).runsBefore(steps.get(0).to()));
+        }
+        JobProgress back =
+                resumed()
+                        .map(progress -> progress.turnedBack(steps))
+                        .orElseGet(() -> JobProgress.of(true, steps, paused()));
+        return first.map(node -> back.withMarks(marks -> marks.put(JobProgress.NODE, node)))
                 .orElse(back);
     }
 

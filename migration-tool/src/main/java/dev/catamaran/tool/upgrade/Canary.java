@@ -49,7 +49,7 @@ public record Canary(Kind kind, int number, boolean ofWatcher) {
     private static List<Canary> throughEveryNode(UpgradeFile file, boolean ofWatcher) {
         List<Canary> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            if (kind != Kind.CONFIG || file.companion().isPresent()) {
+            if (kind != Kind.CONFIG || file.hasConfigs()) {
                 for (int number = 1; number <= file.nodes().size(); number++) {
                     all.add(new Canary(kind, number, ofWatcher));
                 }

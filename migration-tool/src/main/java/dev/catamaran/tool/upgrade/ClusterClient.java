@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -61,4 +62,10 @@ public interface ClusterClient {
      * Called from another thread than the other methods.
      */
     Reading observe(List<String> nodes, List<Canary> canaries) throws InterruptedException;
+
+    /** The calls that only the rolling and the single way need. */
+    SwapClient swaps();
+
+    /** The applications that these nodes know of, from a sample of services and configs. */
+    List<Client> clients(List<String> nodes) throws IOException;
 }

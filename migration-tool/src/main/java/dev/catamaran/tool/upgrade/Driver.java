@@ -38,7 +38,7 @@ public final class Driver {
         ROLLED_BACK,
         /** It reached the step that it was to stop after. */
         PAUSED,
-        /** FINALIZED is next, and was not confirmed. */
+        /** A step without a way back is next, and was not confirmed. */
         UNCONFIRMED,
         /** It ended before any server was changed. */
         REFUSED,
@@ -63,6 +63,7 @@ public final class Driver {
      * @param takeOver whether the cluster's lock is taken from any other job
      * @param confirmsFinalize asked with the dry run of FINALIZED
      * @param accepted the settings and probes whose change the operator accepts
+     * @param confirms asked before any other step that {@link Step#needsConsent needs consent}
      */
     public record Options(
             Optional<String> until,
@@ -71,7 +72,28 @@ public final class Driver {
             Predicate<OrderResult> confirmsFinalize,
             String operator,
             String host,
-            Set<String> accepted) {
+            Set<String> accepted,
+            Predicate<Step> confirms) {
+
+        /** Confirms no step but FINALIZED. */
+        public Options(
+                Optional<String> until,
+                boolean acceptMissing,
+                boolean takeOver,
+                Predicate<OrderResult> confirmsFinalize,
+                String operator,
+                String host,
+                Set<String> accepted) {
+            this(
+                    until,
+                    acceptMissing,
+                    takeOver,
+                    confirmsFinalize,
+                    operator,
+                    host,
+                    accepted,
+                    step -> false);
+        }
 
         /** Accepts no change. */
         public Options(
@@ -216,6 +238,11 @@ public final class Driver {
                                     .formatted(i + 1, steps.size(), step.name(), step.title()));
             canaries.requireNoOtherDriver();
             watcher.watch(undoesHarm(), step.disturbsWrites());
+            if (step.needsConsent()
+                    && job.mark(BEGAN).isEmpty()
+                    && !options.confirms().test(step)) {
+                return Outcome.UNCONFIRMED;
+            }
             if (job.mark(BEGAN).isEmpty()) {
                 job.setMark(BEGAN, Long.toString(observer.ticker().nowMs()));
             }
@@ -229,6 +256,9 @@ public final class Driver {
                     job.progress().rollback() && i == steps.size() - 1
                             ? file.addresses()
                             : job.mark(JobProgress.NODE).stream().toList());
+            if (i == steps.size() - 1) {
+                job.once(CommandName.HAND_BACK, file.addresses().get(0));
+            }
             job.update(progress -> progress.withDone(result));
             observer.log()
                     .accept(
@@ -264,8 +294,13 @@ public final class Driver {
             case BACKUP -> {
                 begin(step);
                 String first = file.addresses().get(0);
-                job.store().saveExport(inventory(first).records(), first);
-                job.once(CommandName.BACKUP_DATABASE, first);
+                job.store().saveExport(observer.inventory(first).records(), first);
+                // Derby stays untouched in the old home
+                if (step.isStaged()
+                        || job.progress().steps().stream()
+                                .anyMatch(one -> one.kind() == Step.Kind.SCHEMA)) {
+                    job.once(CommandName.BACKUP_DATABASE, first);
+                }
             }
             case SCHEMA -> {
                 begin(step);
@@ -306,6 +341,22 @@ public final class Driver {
             case COMPARE -> {
                 begin(step);
                 return gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
+            }
+            case ROLL, LAST_ROLL, REPLACE, ROLL_BACK, RETURN -> {
+                String swapped = new Swap(observer, job, gate, watcher, step).run();
+                return gate.pass(step, allowedMissing) + swapped;
+            }
+            case DOUBLE_WRITE -> {
+                begin(step);
+                String closed =
+                        new DoubleWrite(observer)
+                                .close(job, options.accepted().contains(DoubleWrite.STORES_DIFFER));
+                return gate.pass(step, allowedMissing) + closed;
+            }
+            case REBALANCE -> {
+                begin(step);
+                String moved = new Rebalance(observer).run();
+                return gate.pass(step, allowedMissing) + moved;
             }
             case RESTORE -> new Restoration(observer, job, gate).run();
             // no gate: a cluster that would fail one is the reason to roll back
@@ -407,7 +458,7 @@ public final class Driver {
     private String changesSinceBackup()
             throws IOException, StepFailedException, InterruptedException {
         RegistryTable before = job.store().export();
-        Inventory now = inventory(file.addresses().get(0));
+        Inventory now = observer.inventory(file.addresses().get(0));
         List<Difference> changes =
                 Agreement.differences(before, now.records(), now.hidesEmptyClusters());
         StringBuilder text = new StringBuilder("since the backup, ");
@@ -431,17 +482,6 @@ public final class Driver {
 
     private static long count(List<Difference> changes, Difference.Kind kind) {
         return changes.stream().filter(change -> change.kind() == kind).count();
-    }
-
-    private Inventory inventory(String address) throws StepFailedException, InterruptedException {
-        List<Inventory> read = new ArrayList<>();
-        observer.await(
-                "the records of " + address,
-                () -> {
-                    read.add(observer.cluster().inventory(address));
-                    return List.of();
-                });
-        return read.get(0);
     }
 
     private StepResult result(Step step, String summary) {
@@ -483,7 +523,7 @@ public final class Driver {
         if (interrupted) {
             return new Result(Outcome.INTERRUPTED, message, job.progress());
         }
-        if (step.equals(Optional.of(Step.of(Step.Kind.PREFLIGHT)))
+        if (step.map(Step::kind).equals(Optional.of(Step.Kind.PREFLIGHT))
                 && job.progress().paused().isEmpty()) {
             if (observer.otherDrivers(job.store().id()).isEmpty()) {
                 canaries.remove();

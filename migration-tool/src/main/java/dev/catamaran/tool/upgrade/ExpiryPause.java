@@ -17,6 +17,9 @@ record ExpiryPause(Observer observer, RunningJob job) {
     /** Short, because a run that is ending waits for it. */
     private static final Duration RESTORE_LIMIT = Duration.ofSeconds(20);
 
+    /** Nacos looks for expired instances every 5 s. */
+    private static final Duration EXPIRY_ROUND = Duration.ofSeconds(6);
+
     /** Stands in the job's list of paused servers for the switch that the cluster stores. */
     private static final String CLUSTER = "the cluster";
 
@@ -57,6 +60,15 @@ record ExpiryPause(Observer observer, RunningJob job) {
 
     boolean isOn() {
         return !job.progress().paused().isEmpty();
+    }
+
+    /** Ends a pause, and lets the resumed checks run once, so that the gate sees what they do. */
+    void endAndWatch() throws IOException, StepFailedException, InterruptedException {
+        if (isOn()) {
+            end();
+            observer.pause(
+                    observer.file().times().settle().isZero() ? Duration.ZERO : EXPIRY_ROUND);
+        }
     }
 
     /** Restores every server that can be reached, and fails if one is left. */
@@ -115,6 +127,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
         ClusterState cluster = observer.state();
         List<String> nodes = new ArrayList<>(cluster.runningBesides(Software.CATAMARAN, replaced));
         nodes.addAll(cluster.runningBesides(Software.NACOS_2, replaced));
+        nodes.addAll(cluster.runningBesides(Software.NACOS_3, replaced));
         if (nodes.isEmpty()) {
             throw new IOException("no other node answers");
         }

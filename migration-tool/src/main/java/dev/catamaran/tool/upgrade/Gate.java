@@ -91,7 +91,7 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
     }
 
     private Fingerprint fingerprint(String address) throws IOException, InterruptedException {
-        return observer.cluster().fingerprint(address, observer.file().companion().isPresent());
+        return observer.cluster().fingerprint(address, observer.file().hasConfigs());
     }
 
     void requireFingerprint() throws IOException, StepFailedException, InterruptedException {

@@ -30,6 +30,9 @@ public record JobProgress(
     /** The mark with the address that the current step works on. */
     static final String NODE = "node";
 
+    /** The mark with the release that this node ran before the step. */
+    static final String FROM = "from";
+
     /** Marks that the step's new server has opened its port. */
     static final String ANSWERED = "answered";
 
@@ -52,6 +55,11 @@ public record JobProgress(
     /** The first step that is not done. */
     public Optional<Step> current() {
         return steps.stream().skip(done.size()).findFirst();
+    }
+
+    /** The release that the job leads to; empty in the staged way. */
+    public String target() {
+        return steps.isEmpty() ? "" : steps.get(0).to();
     }
 
     public List<Step> remaining() {

@@ -31,4 +31,9 @@ public interface JobStore {
 
     /** Adds to the timeline, which need not survive a power cut. */
     void append(Event event) throws IOException;
+
+    /** Keeps records that the current step is carrying from one store to another. */
+    void saveCarried(RegistryTable records, String source) throws IOException;
+
+    RegistryTable carried() throws IOException;
 }

@@ -132,6 +132,18 @@ public record Observer(
         }
     }
 
+    /** Waits until a node can be read, and returns what it shows. */
+    Inventory inventory(String address) throws StepFailedException, InterruptedException {
+        List<Inventory> read = new ArrayList<>();
+        await(
+                "the records of " + address,
+                () -> {
+                    read.add(cluster.inventory(address));
+                    return List.of();
+                });
+        return read.get(0);
+    }
+
     /** Reads what each of these nodes shows. */
     SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
         SortedMap<String, Inventory> reading = new TreeMap<>();

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,12 @@ public interface Platform {
      * @throws StepFailedException if it fails or hangs, with its output
      */
     void run(CommandName name, String address) throws StepFailedException, InterruptedException;
+
+    /** The same within a step, whose releases a platform needs outside the staged way. */
+    default void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        run(name, address);
+    }
 
     /**
      * Finds all that would stop the upgrade on the nodes. Must not change a server.

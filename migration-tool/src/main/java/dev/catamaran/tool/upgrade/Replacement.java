@@ -30,9 +30,6 @@ record Replacement(
         Software to,
         CommandName stopNew) {
 
-    /** Nacos looks for expired instances every 5 s. */
-    private static final Duration EXPIRY_ROUND = Duration.ofSeconds(6);
-
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(20);
 
     static Replacement of(
@@ -135,12 +132,7 @@ record Replacement(
         // before the settle time too, since clients already use the server
         gate.requireFingerprint();
         gate.settle(step);
-        if (pause.isOn()) {
-            pause.end();
-            // the gate must see what the resumed checks do
-            observer.pause(
-                    observer.file().times().settle().isZero() ? Duration.ZERO : EXPIRY_ROUND);
-        }
+        pause.endAndWatch();
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {

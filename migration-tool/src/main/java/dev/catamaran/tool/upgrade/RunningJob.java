@@ -3,10 +3,12 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -116,21 +118,39 @@ final class RunningJob {
     private void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
         observer.log().accept("  " + name.key() + " " + address);
-        platform.run(name, address);
+        Step step = progress.current().orElseThrow();
+        platform.run(
+                name,
+                address,
+                new Step(
+                        step.kind(),
+                        step.number(),
+                        mark(JobProgress.FROM).orElse(step.from()),
+                        step.to()));
     }
 
     /** Stops a server, and waits until it no longer answers. */
     void stop(CommandName name, String address, Software stopped)
             throws IOException, StepFailedException, InterruptedException {
+        stop(
+                name,
+                address,
+                stopped.title(),
+                node -> node.runs(stopped) || node.runs(Software.UNKNOWN));
+    }
+
+    /** The same for a server that this condition recognises. */
+    void stop(CommandName name, String address, String title, Predicate<NodeState> stillRuns)
+            throws IOException, StepFailedException, InterruptedException {
         if (!hasRun(name, address)) {
             begin(name, address);
             stopIfRunning(name, address, !observer.cluster().node(address).runs(Software.NONE));
             observer.await(
-                    "%s to stop at %s".formatted(stopped.title(), address),
+                    "%s to stop at %s".formatted(title, address),
                     observer.file().times().command(),
                     () -> {
                         NodeState node = observer.cluster().node(address);
-                        return node.runs(stopped) || node.runs(Software.UNKNOWN)
+                        return stillRuns.test(node)
                                 ? List.of("it still answers. Does a supervisor restart it?")
                                 : List.of();
                     });
@@ -203,13 +223,17 @@ final class RunningJob {
 
     /** A check that this software answers at an address. */
     Observer.Check answersAs(Software software, String address) {
+        return answersAs(software.title(), node -> node.runs(software), address);
+    }
+
+    Observer.Check answersAs(String title, Predicate<NodeState> wanted, String address) {
         return () -> {
             NodeState node = observer.cluster().node(address);
-            if (node.runs(software)) {
+            if (wanted.test(node)) {
                 return List.of();
             }
             return node.problems().isEmpty()
-                    ? List.of(node.software().title() + " answers, not " + software.title())
+                    ? List.of(node.software().title() + " answers, not " + title)
                     : node.problems();
         };
     }

@@ -35,6 +35,10 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
                     job.mark(JobProgress.NODE)
                             .filter(node -> job.hasRun(step.stop(), node))
                             .isPresent();
+            case ROLL, LAST_ROLL, REPLACE ->
+                    job.mark(JobProgress.NODE)
+                            .filter(node -> job.hasRun(CommandName.STOP_OLD, node))
+                            .isPresent();
             case MIRRORING, JRAFT -> job.mark(JobProgress.ORDERED).isPresent();
             default -> false;
         };
@@ -48,6 +52,11 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
                 switch (step.kind()) {
                     case MIRRORING -> moveBack(step, Phase.LEGACY);
                     case JRAFT -> moveBack(step, Phase.MIRRORING);
+                    case ROLL, LAST_ROLL, REPLACE ->
+                            new Swap(observer, job, gate, watcher, step)
+                                    .undo(
+                                            job.mark(JobProgress.NODE).orElseThrow(),
+                                            how -> announce(step, how));
                     default -> putBack(step, job.mark(JobProgress.NODE).orElseThrow());
                 };
         watcher.record(Event.Kind.UNDO, result.text());

@@ -1,7 +1,9 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -81,7 +83,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                                                   + " lacks a whole service, save"
                                                                   + " that service again")));
         }
-        for (String obstacle : Planner.obstacles(cluster, observer.file())) {
+        boolean staged = observer.file().way() == Way.STAGED;
+        for (String obstacle :
+                staged ? Planner.obstacles(cluster, observer.file()) : List.<String>of()) {
             findings.add(
                     new Finding(
                             "", "no-way", obstacle, "remove this obstacle, or see catamaran plan"));
@@ -91,7 +95,31 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                         .map(all -> all.ephemeral().size() + all.records().instanceCount())
                         .orElse(0);
         List<String> notes = inventory.map(UpgradeCheck::parameterCheckNote).orElse(List.of());
-        return new CheckResult(findings, notes).and(platform.check(cluster, instances, accepted));
+        CheckResult result =
+                new CheckResult(findings, notes).and(platform.check(cluster, instances, accepted));
+        if (healthy) {
+            result = result.and(clients());
+        }
+        return staged
+                ? result
+                : result.and(
+                        new SwapCheck(observer, limit, accepted)
+                                .run(cluster, inventory.filter(read -> healthy), result));
+    }
+
+    private CheckResult clients() {
+        try {
+            List<Client> clients = observer.cluster().clients(observer.file().addresses());
+            return new CheckResult(
+                    List.of(),
+                    Client.describe(clients).stream().map(line -> "Clients: " + line).toList(),
+                    clients,
+                    List.of(),
+                    false);
+        } catch (IOException e) {
+            return new CheckResult(
+                    List.of(), List.of("The clients cannot be listed: " + e.getMessage()));
+        }
     }
 
     private static List<String> parameterCheckNote(Inventory inventory) {

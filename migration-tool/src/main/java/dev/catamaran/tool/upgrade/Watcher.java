@@ -87,7 +87,8 @@ final class Watcher implements Observer.Alarm {
 
     /** Lets the end of this server's process fail the step. */
     void follow(CommandName start, String address) {
-        started = new Started(start, address);
+        ended = "";
+started = new Started(start, address);
     }
 
     void unfollow() {

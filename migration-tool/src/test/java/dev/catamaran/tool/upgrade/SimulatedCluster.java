@@ -10,12 +10,14 @@ import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.Reason;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Reading.Answer;
 import dev.catamaran.tool.upgrade.watch.Reading.NodeReading;
@@ -117,6 +119,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     /** How many removals of the lock are acknowledged and then undone, as Nacos 2.x may do. */
     int undoneUnlocks;
 
+    final SimulatedSwaps swaps = new SimulatedSwaps(this);
+
+    private int writes;
     private final Random random;
     private final Set<String> turnedOffByOperator = new HashSet<>();
     private long nowMs = 1_000_000;
@@ -234,12 +239,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         if (hasLeader()) {
             InstanceKey key =
                     new InstanceKey(
-                            ServiceKey.of(
-                                    "public",
-                                    "DEFAULT_GROUP",
-                                    "orders-" + acknowledged.instanceCount()),
+                            ServiceKey.of("public", "DEFAULT_GROUP", "orders-" + writes),
                             "127.0.0.1",
-                            acknowledged.instanceCount() + 1,
+                            ++writes,
                             "DEFAULT");
             acknowledged =
                     acknowledged.with(InstanceRecord.persistent(key, 1, true, new TreeMap<>()));
@@ -247,13 +249,13 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         }
     }
 
-    private void replicate() {
+    void replicate() {
         answering().stream()
                 .filter(one -> !one.stopsReplicating)
                 .forEach(one -> one.records = acknowledged);
     }
 
-    private Machine reach(String address) throws IOException {
+    Machine reach(String address) throws IOException {
         Machine machine = machine(address);
         if (!answers(machine) || random.nextInt(200) == 0) {
             throw new IOException(address + " does not answer");
@@ -261,7 +263,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         return machine;
     }
 
-    private void change(String what, Runnable effect) {
+    void change(String what, Runnable effect) {
         hook.accept("before " + what);
         changes++;
         effect.run();
@@ -283,7 +285,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
                                         ? "UP"
                                         : "DOWN"));
         boolean member = machine.process == Software.CATAMARAN;
-        boolean shownLeader = hasLeader() && !(member && followNacos());
+        boolean shownLeader = machines.size() > 1 && hasLeader() && !(member && followNacos());
         return new NodeState(
                 address,
                 machine.process,
@@ -476,7 +478,33 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
 
     @Override
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted) {
-        return CheckResult.of(findings);
+        return CheckResult.of(findings).and(CheckResult.ofReleases(swaps.releases));
+    }
+
+    @Override
+    public SwapClient swaps() {
+        return swaps;
+    }
+
+    @Override
+    public List<Client> clients(List<String> nodes) {
+        return swaps.clients;
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step) throws StepFailedException {
+        if (!name.isOfSwap()) {
+            run(name, address);
+            return;
+        }
+        String command = name.key() + " " + address;
+        change(
+                command,
+                () -> {
+                    commands.add(command);
+                    swaps.apply(name, machine(address), step);
+                    advance(random.nextInt(3_000));
+                });
     }
 
     @Override
@@ -556,15 +584,16 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             case PREPARE_NACOS1 -> stopped(machine).hasMemberState = false;
             case PACK_RECORDS -> packed = stopped(machine).records;
             case UNPACK_RECORDS -> stopped(machine).records = packed;
+            default -> throw new AssertionError(name + " needs its step");
         }
     }
 
-    private Machine stopped(Machine machine) {
+    Machine stopped(Machine machine) {
         forbid(machine.process != Software.NONE, "the home of a running server was used");
         return machine;
     }
 
-    private void stop(Machine machine) {
+    void stop(Machine machine) {
         if (answers(machine)) {
             boolean alone = answering().size() < machines.size();
             forbid(alone && !mayStopAll, "a second server was stopped");
@@ -575,7 +604,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             boolean otherNacos =
                     machines.stream()
                             .anyMatch(one -> one != machine && one.process == Software.NACOS_1);
-            if (machine.process == Software.NACOS_1) {
+            if (machine.process == Software.NACOS_1 && machines.size() > 1) {
                 forbid(machine == leader && otherNacos, "the leader did not go last");
                 forbid(!otherNacos && !companionRuns, "nobody serves configuration");
                 forbid(!otherNacos && !configGoesToCompanion, "config writes still go to Nacos");
@@ -610,6 +639,10 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             requirePausedChecks(machine);
         }
         forbid(software == Software.NACOS_2 && storedChecks, "2.x expires instances as it starts");
+        launch(machine, software);
+    }
+
+    void launch(Machine machine, Software software) {
         machine.process = software;
         machine.answersAtMs =
                 machine.hangsAtStart ? Long.MAX_VALUE : nowMs + 2_000 + random.nextInt(40_000);
@@ -617,7 +650,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         lastJoinMs = machine.hangsAtStart ? nowMs : machine.answersAtMs;
     }
 
-    private void forbid(boolean happened, String what) {
+    void forbid(boolean happened, String what) {
         if (happened) {
             violations.add(what + ", at " + commands.get(Math.max(0, commands.size() - 1)));
         }

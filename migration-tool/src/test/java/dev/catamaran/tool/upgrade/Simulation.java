@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -54,6 +55,7 @@ public final class Simulation implements JobStore {
     Fingerprint fingerprint = Fingerprint.NONE;
     private Baseline baseline = Baseline.EMPTY;
     private RegistryTable export = RegistryTable.EMPTY;
+    private RegistryTable carried = RegistryTable.EMPTY;
 
     public Simulation(long seed) {
         this(new SimulatedCluster(seed, seed % 4 == 3 ? 5 : 3), "anna");
@@ -97,11 +99,33 @@ public final class Simulation implements JobStore {
     }
 
     public Observer observer() {
-        return new Observer(
-                file(cluster.machines.size(), undoesHarm ? "on-harm: undo" : ""),
-                cluster,
-                cluster,
-                line -> {});
+        int size = cluster.machines.size();
+        UpgradeFile file = file(Math.max(3, size), undoesHarm ? "on-harm: undo" : "");
+        if (!cluster.swaps.releases.isEmpty()) {
+            file =
+                    new UpgradeFile(
+                            file.nodes().subList(0, size),
+                            Optional.empty(),
+                            file.contextPath(),
+                            file.times(),
+                            file.allowedMissing(),
+                            file.commands(),
+                            undoesHarm,
+                            Optional.empty(),
+                            size == 1 ? Way.SINGLE : Way.ROLLING,
+                            List.of());
+        }
+        return new Observer(file, cluster, cluster, line -> {});
+    }
+
+    @Override
+    public void saveCarried(RegistryTable records, String source) {
+        carried = records;
+    }
+
+    @Override
+    public RegistryTable carried() {
+        return carried;
     }
 
     private Result run(boolean rollback) {
@@ -132,7 +156,8 @@ public final class Simulation implements JobStore {
                         preview -> confirms,
                         operator,
                         "host",
-                        accepted);
+                        accepted,
+                        step -> confirms);
         Result result = new Driver(observer, cluster, this, progress, options).run();
         if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED)
                 .contains(result.outcome())) {

@@ -61,6 +61,7 @@ abstract class ClusterRun {
         Hosts.execute(new ProcessBuilder("rm", "-rf", "--one-file-system", folder.toString()));
         driver = new HostsDriver(this::asOperator, folder, logins, this::note);
         NacosClient.fetch(WholeUpgradeIT.CLIENT_1);
+        NacosClient.fetch(WholeUpgradeIT.CLIENT_2);
     }
 
     /** A command that runs where the servers can be reached. */
@@ -103,8 +104,8 @@ abstract class ClusterRun {
                         "-Dsun.net.inetaddr.ttl=1",
                         "-Dsun.net.inetaddr.negative.ttl=0",
                         "-Dcatamaran.it.server1=" + servers.get(0),
-                        "-Dcatamaran.it.server2=" + servers.get(1),
-                        "-Dcatamaran.it.server3=" + servers.get(2),
+                        "-Dcatamaran.it.server2=" + (servers.size() > 1 ? servers.get(1) : ""),
+                        "-Dcatamaran.it.server3=" + (servers.size() > 2 ? servers.get(2) : ""),
                         "-Dcatamaran.it.operator=" + operatorIp,
                         HostsApplications.class.getName(),
                         home.toString(),
@@ -142,6 +143,63 @@ abstract class ClusterRun {
     /** Looks for every acknowledged write at every server. */
     void audit() throws IOException {
         request("audit");
+    }
+
+    /** Adds applications with the SDK of 2.x. */
+    void addGrpcApplications() throws IOException {
+        request(HostsApplications.GRPC);
+    }
+
+    /** Ends the persistent writes and publishes, so that the records can be compared. */
+    void endWrites() throws IOException {
+        request(HostsApplications.END_WRITES);
+    }
+
+    /** Runs a roll or a single server's upgrade to its end, and returns the driver's output. */
+    String upgradeDirectly() throws IOException {
+        Tool ended = driver.expect(0, "upgrade", FILE, "--yes");
+        ended.text()
+                .lines()
+                .filter(line -> line.matches("\\[\\d+/.*|  done in .*"))
+                .forEach(this::note);
+        probe("after");
+        audit();
+        softly.assertThat(ended.text().contains("undoing")).as("a step was undone").isFalse();
+        return ended.text();
+    }
+
+    /** Every server must be of this release. */
+    void assertRelease(String release) throws IOException {
+        String path =
+                release.startsWith("3.") ? "/v3/admin/core/state" : "/v1/console/server/state";
+        for (String server : servers) {
+            softly.assertThat(
+                            Hosts.execute(
+                                    asOperator(
+                                            List.of(
+                                                    "curl",
+                                                    "--noproxy",
+                                                    "*",
+                                                    "-sm",
+                                                    "10",
+                                                    "http://" + server + "/nacos" + path))))
+                    .as("the server at %s", server)
+                    .contains("\"version\":\"" + release + "\"");
+        }
+    }
+
+    /** The promises of the rolling and the single way, which do not include consumers' lists. */
+    void assertNothingLostOrWrong() throws IOException {
+        assertNothingLost();
+        softly.assertThat(figures().failed(Kind.CONFIG_READ)).as("configs read wrong").isEmpty();
+        softly.assertThat(figures().failed(Kind.PROBE)).as("failed probes").isEmpty();
+    }
+
+    /** Notes the figures since a time. */
+    void noteFigures(String title, long from) throws IOException {
+        figures().since(from).summary().stream()
+                .filter(line -> !line.startsWith(" "))
+                .forEach(line -> note(title + ": " + line));
     }
 
     private void request(String request) throws IOException {

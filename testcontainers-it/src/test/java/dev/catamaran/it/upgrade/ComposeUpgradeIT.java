@@ -99,6 +99,40 @@ class ComposeUpgradeIT {
                 });
     }
 
+    @Test
+    void singleServerOnDerby() throws IOException {
+        ContainerRun.play(
+                "compose-single",
+                VERSION,
+                PROGRAMS,
+                run -> {
+                    start(run, "standalone", run.supplies.nacos2());
+                    run.connect(PUBLISHED_PORTS.subList(0, 1));
+                    new SingleServerScenario(run, PUBLISHED_PORTS.get(0), VERSION)
+                            .play(
+                                    "--compose="
+                                            + run.folder.resolve(
+                                                    "project/example/standalone-derby.yaml"),
+                                    "--image=" + CATAMARAN_IMAGE,
+                                    "--nacos2-image=" + run.nacos2Image());
+                },
+                ComposeUpgradeIT::saveLogs);
+    }
+
+    @Test
+    void rollTo3WithARollback() throws IOException {
+        ContainerRun.play(
+                "compose-roll",
+                "2.5.1",
+                PROGRAMS,
+                run -> {
+                    Path file = start(run, "ip", HostsSupplies.archive("3.0.3"));
+                    run.connect(FIXED_ADDRESSES);
+                    run.rollWithARollback("2.5.1", "3.0.3", "--compose=" + file);
+                },
+                ComposeUpgradeIT::saveLogs);
+    }
+
     private static void play(String example, List<String> servers, ContainerRun.Scenario scenario)
             throws IOException {
         ContainerRun.play(
@@ -106,7 +140,7 @@ class ComposeUpgradeIT {
                 VERSION,
                 PROGRAMS,
                 run -> {
-                    Path file = start(run, example);
+                    Path file = start(run, example, run.supplies.nacos2());
                     run.connect(servers);
                     run.probe("before");
                     run.driver.init(
@@ -122,8 +156,10 @@ class ComposeUpgradeIT {
     }
 
     /** Starts an example, and returns its Compose file. */
-    private static Path start(ContainerRun run, String example) throws IOException {
-        run.note("starting cluster-%s.yaml with Nacos %s".formatted(example, VERSION));
+    private static Path start(ContainerRun run, String example, Path target) throws IOException {
+        run.note(
+                "starting the example %s with %s"
+                        .formatted(example, run.supplies.nacos1().getFileName()));
         Hosts.execute(
                 ContainerNode.script(
                         "compose.sh",
@@ -133,7 +169,7 @@ class ComposeUpgradeIT {
                         HostsSupplies.root(),
                         run.nacosDocker,
                         run.supplies.nacos1(),
-                        run.supplies.nacos2(),
+                        target,
                         run.supplies.java8(),
                         System.getProperty("java.home"),
                         run.supplies.mysql()));
@@ -144,7 +180,7 @@ class ComposeUpgradeIT {
         run.node.shell(
                 """
                 cd '%s'
-                mv ../project/example/cluster-logs/* .
+                mv ../project/example/*-logs/* .
                 for name in $(docker ps --all --format '{{.Names}}'); do
                     docker logs "$name" >"$name.log" 2>&1
                 done

@@ -50,7 +50,7 @@ final class ContainerRun extends ClusterRun {
      * Plays a scenario in {@code target/containers/NAME}, and prints and saves its summary however
      * it ends. Aborts the test if something is not supplied.
      *
-     * @param version of Nacos 1.x
+     * @param version of the Nacos that runs first
      * @param programs what the platform needs
      * @param saveLogs copies the servers' logs to {@link #logs} while the node still runs
      */
@@ -126,6 +126,25 @@ final class ContainerRun extends ClusterRun {
                                 .orElse(Recording.NEVER));
         assertVersion(1);
         Files.writeString(file, sound);
+    }
+
+    /** Rolls one server and takes it back, and then rolls all, with both generations of clients. */
+    void rollWithARollback(String from, String to, String deployment) throws IOException {
+        addGrpcApplications();
+        probe("before");
+        driver.init(
+                deployment,
+                "--image=" + CATAMARAN_IMAGE,
+                "--nacos2-image=localhost/nacos-server:" + to);
+        driver.expect(0, "upgrade", HostsDriver.FILE, "--until", "roll-1");
+        driver.expect(0, "upgrade", "rollback", HostsDriver.FILE);
+        assertRelease(from);
+        audit();
+        long began = System.currentTimeMillis();
+        upgradeDirectly();
+        noteFigures("the upgrade alone", began);
+        assertRelease(to);
+        assertNothingLostOrWrong();
     }
 
     /** Each server must be a Nacos of this major version, and no member. */

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Three systemd hosts with a Nacos 1.x cluster, made by {@code hosts/hosts.sh}. */
+/** Three systemd hosts with a Nacos cluster, made by {@code hosts/hosts.sh}. */
 final class Hosts implements AutoCloseable {
 
     static final List<Integer> NUMBERS = List.of(1, 2, 3);
@@ -20,6 +20,7 @@ final class Hosts implements AutoCloseable {
     static final List<String> SERVERS =
             NUMBERS.stream()
                     .map(n -> System.getProperty("catamaran.it.server" + n, ip(n) + ":8848"))
+                    .filter(server -> !server.isEmpty())
                     .toList();
 
     static final String OPERATOR_IP = System.getProperty("catamaran.it.operator", "10.42.0.1");
@@ -83,7 +84,11 @@ final class Hosts implements AutoCloseable {
     }
 
     Stream<ProcessHandle> processes(int host) throws IOException {
-        String pid = Files.readString(folder.resolve("host" + host + "/pid")).strip();
+        Path file = folder.resolve("host" + host + "/pid");
+        if (!Files.exists(file)) {
+            return Stream.of();
+        }
+        String pid = Files.readString(file).strip();
         return ProcessHandle.of(Long.parseLong(pid)).stream().flatMap(ProcessHandle::descendants);
     }
 

@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
@@ -32,13 +34,16 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The applications of a run on {@link Hosts}. They are a process of their own, because only the
  * operator's network namespace reaches the hosts. The process writes an {@link Observation} per
- * line, and reads requests from standard input: {@code audit}, or {@code probe STAGE}.
+ * line, and reads requests from standard input: {@code audit}, {@code probe STAGE}, {@link #GRPC}
+ * or {@link #END_WRITES}.
  */
 final class HostsApplications {
 
     static final int STEADY_INSTANCES = 60;
     static final String OBSERVATIONS = "observations.jsonl";
     static final String STARTED = "started";
+    static final String GRPC = "add gRPC applications";
+    static final String END_WRITES = "end the writes";
 
     private static final List<String> SERVICES = Applications.SERVICES;
     private static final List<String> STORES = PersistentWriter.SERVICES;
@@ -78,6 +83,14 @@ final class HostsApplications {
     private final Queue<Instance> acknowledged = new ConcurrentLinkedQueue<>();
     private final AtomicLong published = new AtomicLong();
     private final AtomicLong delivered = new AtomicLong();
+
+    /** Each acknowledged value of the config, by the time of its acknowledgement. */
+    private final NavigableMap<Long, Long> publishedAt = new ConcurrentSkipListMap<>();
+
+    private final Path folder;
+    private final Map<String, String> login;
+    private volatile GrpcApplications grpc;
+    private volatile boolean writing = true;
     private int deployments;
     private int writes;
     private long lastSample;
@@ -108,7 +121,8 @@ final class HostsApplications {
             }
         }
         probes = new HostsProbes(token);
-        Map<String, String> login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
+        this.folder = folder;
+        login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
         String version = WholeUpgradeIT.CLIENT_1;
         provider = NacosClient.connect(version, Hosts.SERVERS, folder.resolve("naming"), login);
         // Servers push to this address; the client's default is outside the namespace.
@@ -154,9 +168,11 @@ final class HostsApplications {
         background.repeat(CHANGE_PAUSE, this::publish);
         background.repeat(writePause, this::writePersistent);
         servers.forEach(server -> background.repeat(Duration.ofSeconds(1), () -> poll(server)));
+        servers.forEach(
+                server -> background.repeat(Duration.ofSeconds(1), () -> readConfig(server)));
     }
 
-    private static void untilAcknowledged(Recorder.Call call) {
+    static void untilAcknowledged(Recorder.Call call) {
         await().atMost(START_LIMIT)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
@@ -171,6 +187,10 @@ final class HostsApplications {
                 audit();
             } else if (request.startsWith("probe ")) {
                 probe(request.substring("probe ".length()));
+            } else if (request.equals(GRPC)) {
+                grpc = new GrpcApplications(folder, login, CONFIG);
+            } else if (request.equals(END_WRITES)) {
+                writing = false;
             }
             background.assertNoFailure();
             observe(Kind.DONE, from, "", request, List.of());
@@ -200,6 +220,9 @@ final class HostsApplications {
         long from = lastSample;
         lastSample = clock.now();
         observe(Kind.CONSUMER_SAMPLE, from, "", "", missingAtConsumer());
+        if (grpc != null) {
+            observe(Kind.GRPC_SAMPLE, from, "", "", grpc.missing());
+        }
     }
 
     private void deploy() {
@@ -222,18 +245,25 @@ final class HostsApplications {
     }
 
     private void publish() {
+        if (!writing) {
+            return;
+        }
         long from = clock.now();
         List<String> errors =
                 attempt(
                         () -> {
                             publisher.publish(CONFIG, Long.toString(from));
                             published.set(from);
+                            publishedAt.put(clock.now(), from);
                         });
         observe(Kind.CONFIG_PUBLISH, from, "", CONFIG, errors);
     }
 
     /** Tries one server after the other, as a client that knows all of them does. */
     private void writePersistent() {
+        if (!writing) {
+            return;
+        }
         long from = clock.now();
         int number = writes++;
         Instance next = instance(STORES, 21, number);
@@ -292,6 +322,34 @@ final class HostsApplications {
         observe(Kind.LISTING, from, server.address(), role, missing);
     }
 
+    /** A refusal is no answer: clients try elsewhere. */
+    private void readConfig(NacosApi server) {
+        long from = clock.now();
+        Map.Entry<Long, Long> due = publishedAt.floorEntry(from - REPLICATION.toMillis());
+        try {
+            NacosApi.Reply reply =
+                    server.get(
+                            "/v1/cs/configs", Map.of("dataId", CONFIG, "group", "DEFAULT_GROUP"));
+            if (due != null && (reply.isOk() || reply.status() == 404)) {
+                String text = reply.text().strip();
+                boolean right = text.matches("\\d{1,18}") && Long.parseLong(text) >= due.getValue();
+                observe(
+                        Kind.CONFIG_READ,
+                        from,
+                        server.address(),
+                        CONFIG,
+                        right ? List.of() : List.of(reply + " in place of " + due.getValue()));
+            }
+        } catch (IOException down) {
+            // the listings count that
+        }
+    }
+
+    /** The older of the values that the listeners have. */
+    private long delivered() {
+        return Math.min(delivered.get(), grpc == null ? Long.MAX_VALUE : grpc.delivered());
+    }
+
     private static String role(NacosApi server) throws IOException {
         NacosApi.Reply status = server.get("/catamaran/v1/status", Map.of());
         if (status.status() == 404) {
@@ -328,14 +386,14 @@ final class HostsApplications {
         List<Instance> expected = List.copyOf(acknowledged);
         long value = published.get();
         Map<String, List<String>> lacking = lacking(expected);
-        while ((!lacking.isEmpty() || delivered.get() < value)
+        while ((!lacking.isEmpty() || delivered() < value)
                 && clock.now() < from + AUDIT_LIMIT.toMillis()) {
             clock.idle(Duration.ofSeconds(2));
             lacking = lacking(expected);
         }
         lacking.forEach((ip, where) -> observe(Kind.LOST_WRITE, from, "", ip, where));
         List<String> late =
-                delivered.get() < value ? List.of("the listener lacks " + value) : List.of();
+                delivered() < value ? List.of("the listener lacks " + value) : List.of();
         observe(Kind.CONFIG_DELIVERY, from, "", CONFIG, late);
     }
 

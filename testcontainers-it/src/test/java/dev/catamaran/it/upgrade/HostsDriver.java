@@ -73,7 +73,9 @@ final class HostsDriver {
                 0,
                 Stream.concat(Stream.of("upgrade", "init"), Stream.of(options))
                         .toArray(String[]::new));
-        set("soak", SOAK);
+        if (Files.readString(folder.resolve(FILE)).contains("\nsoak:")) {
+            set("soak", SOAK);
+        }
         String settle = System.getProperty("catamaran.it.settle", "");
         if (!settle.isEmpty()) {
             set("settle", settle);

@@ -45,7 +45,11 @@ record HostsFigures(List<Observation> observations) {
     }
 
     double instanceSecondsMissing() {
-        return failed(Kind.CONSUMER_SAMPLE).stream()
+        return instanceSecondsMissing(Kind.CONSUMER_SAMPLE);
+    }
+
+    private double instanceSecondsMissing(Kind samples) {
+        return failed(samples).stream()
                         .mapToLong(one -> (one.to() - one.from()) * one.problems().size())
                         .sum()
                 / 1000.0;
@@ -115,6 +119,15 @@ record HostsFigures(List<Observation> observations) {
                         HostsApplications.STEADY_INSTANCES - mostMissing,
                         HostsApplications.STEADY_INSTANCES));
         addExamples(lines, failed(Kind.CONSUMER_SAMPLE));
+        if (!all(Kind.GRPC_SAMPLE).isEmpty()) {
+            lines.add(
+                    format(
+                            "gRPC consumer: %.1f instance-seconds missing, of %d steady instances",
+                            instanceSecondsMissing(Kind.GRPC_SAMPLE),
+                            GrpcApplications.STEADY_INSTANCES));
+            addExamples(lines, failed(Kind.GRPC_SAMPLE));
+        }
+        addFailures(lines, "configs read wrong", Kind.CONFIG_READ);
         addFailures(lines, "config publishes failed", Kind.CONFIG_PUBLISH);
         addFailures(lines, "audits with a stale config listener", Kind.CONFIG_DELIVERY);
         addFailures(lines, "deployments with a failed call", Kind.DEPLOYMENT);

@@ -21,6 +21,12 @@ final class HostsRun extends ClusterRun {
      */
     record Setup(String version, Duration writePause, List<String> options) {
 
+        List<String> servers() {
+            return options.contains("mode=standalone")
+                    ? Hosts.SERVERS.subList(0, 1)
+                    : Hosts.SERVERS;
+        }
+
         boolean logins() {
             return !options.contains("logins=off");
         }
@@ -52,7 +58,7 @@ final class HostsRun extends ClusterRun {
             run.processes = new HostsProcesses(hosts, run.watchForSecrets());
             background.repeat(Duration.ofSeconds(1), run.processes::sample);
             try {
-                run.startApplications(Hosts.SERVERS, Hosts.OPERATOR_IP, setup.writePause());
+                run.startApplications(setup.servers(), Hosts.OPERATOR_IP, setup.writePause());
                 scenario.play(run);
             } finally {
                 run.stopApplications();
@@ -94,7 +100,10 @@ final class HostsRun extends ClusterRun {
     List<Path> filesWithoutSecrets() throws IOException {
         List<Path> files = new ArrayList<>(filesIn(driver.folder()));
         filesIn(hosts.logs()).stream()
-                .filter(file -> file.toString().matches(".*(-journal\\.log|/nacos-upgrade/.*)"))
+                .filter(
+                        file ->
+                                file.toString()
+                                        .matches(".*(-journal\\.log|/nacos[^/]*-upgrade/logs/.*)"))
                 .forEach(files::add);
         return files;
     }

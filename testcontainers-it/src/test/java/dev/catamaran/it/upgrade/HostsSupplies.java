@@ -32,7 +32,7 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         }
         String mysql = System.getenv().getOrDefault("TEST_MYSQL_HOME", "");
         return new HostsSupplies(
-                archive(1, "-" + version + ".tar.gz"),
+                archive(version),
                 path(SuppliedNacos.property(1) + "-java", ""),
                 archive(2, ".tar.gz"),
                 path(MYSQL, mysql));
@@ -45,6 +45,11 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
                     .findFirst()
                     .orElseThrow(() -> new IOException("no release archive; run mvn package"));
         }
+    }
+
+    /** The supplied distribution of this release; that of 3.x is listed among those of 2.x. */
+    static Path archive(String version) throws IOException {
+        return archive(version.startsWith("1.") ? 1 : 2, "-" + version + ".tar.gz");
     }
 
     private static Path archive(int major, String ending) throws IOException {

@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 class HostsUpgradeIT {
 
     private static final String METRICS = "management.endpoints.web.exposure.include=*";
-    private static final String FORM_SIZE = "server.tomcat.max-http-form-post-size=10MB";
+    static final String FORM_SIZE = "server.tomcat.max-http-form-post-size=10MB";
 
     /** The name of {@link #FORM_SIZE} in the Spring Boot of Nacos 1.3, which 1.4.1 still reads. */
-    private static final String OLD_FORM_SIZE = "server.tomcat.max-http-post-size=10MB";
+    static final String OLD_FORM_SIZE = "server.tomcat.max-http-post-size=10MB";
 
     private static final Duration SETTLE = Duration.ofSeconds(30);
 
-    private static Setup stock(String version, String formSize, String... options) {
+    static Setup stock(String version, String formSize, String... options) {
         List<String> all = new ArrayList<>(List.of(options));
         all.addAll(List.of("setting=" + METRICS, "setting=" + formSize));
         return new Setup(version, Duration.ofSeconds(2), all);
@@ -239,7 +239,7 @@ class HostsUpgradeIT {
                 });
     }
 
-    private static void applySchema(HostsRun run) throws IOException {
+    static void applySchema(HostsRun run) throws IOException {
         String url =
                 "jdbc:mysql://%s:3306/nacos?allowPublicKeyRetrieval=true"
                         .formatted(Hosts.OPERATOR_IP);

@@ -88,6 +88,70 @@ class KubernetesUpgradeIT {
                 });
     }
 
+    @Test
+    void chartRolledWithARollback() throws IOException {
+        Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
+        ContainerRun.play(
+                "kubernetes-roll",
+                "2.3.2",
+                PROGRAMS,
+                run -> {
+                    start(run, "chart", manifests);
+                    run.connect(pods("nacos-hs"));
+                    run.rollWithARollback("2.3.2", "2.5.1", "--statefulset=nacos");
+                    run.softly
+                            .assertThat(
+                                    run.node.shell("kubectl get jobs,roles,pdb,configmaps -o name"))
+                            .as("what the driver leaves")
+                            .doesNotContain("upgrade");
+                },
+                KubernetesUpgradeIT::saveLogs);
+    }
+
+    @Test
+    void singleServerOfTheChart() throws IOException {
+        Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
+        ContainerRun.play(
+                "kubernetes-single",
+                VERSION,
+                PROGRAMS,
+                run -> {
+                    String server = "nacos-cs.default.svc.cluster.local:8848";
+                    start(run, "standalone", manifests);
+                    run.connect(List.of(server));
+                    new SingleServerScenario(run, server, VERSION)
+                            .play(
+                                    "--statefulset=nacos",
+                                    "--image=" + CATAMARAN_IMAGE,
+                                    "--nacos2-image=" + run.nacos2Image());
+                },
+                KubernetesUpgradeIT::saveLogs);
+    }
+
+    private static List<String> pods(String service) {
+        return IntStream.range(0, 3)
+                .mapToObj(n -> "nacos-%d.%s.default.svc.cluster.local:8848".formatted(n, service))
+                .toList();
+    }
+
+    private static void start(ContainerRun run, String example, Path manifests) throws IOException {
+        run.note("starting the %s with %s".formatted(example, run.supplies.nacos1().getFileName()));
+        Hosts.execute(
+                ContainerNode.script(
+                        "kubernetes.sh",
+                        run.folder,
+                        example,
+                        ContainerRun.IMAGE_CACHE,
+                        HostsSupplies.root(),
+                        run.nacosDocker,
+                        run.supplies.nacos1(),
+                        run.supplies.nacos2(),
+                        run.supplies.java8(),
+                        System.getProperty("java.home"),
+                        run.supplies.mysql(),
+                        manifests));
+    }
+
     private static void play(String example, String service, ContainerRun.Scenario scenario)
             throws IOException {
         Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
@@ -96,28 +160,8 @@ class KubernetesUpgradeIT {
                 VERSION,
                 PROGRAMS,
                 run -> {
-                    run.note("starting the %s with Nacos %s".formatted(example, VERSION));
-                    Hosts.execute(
-                            ContainerNode.script(
-                                    "kubernetes.sh",
-                                    run.folder,
-                                    example,
-                                    ContainerRun.IMAGE_CACHE,
-                                    HostsSupplies.root(),
-                                    run.nacosDocker,
-                                    run.supplies.nacos1(),
-                                    run.supplies.nacos2(),
-                                    run.supplies.java8(),
-                                    System.getProperty("java.home"),
-                                    run.supplies.mysql(),
-                                    manifests));
-                    run.connect(
-                            IntStream.range(0, 3)
-                                    .mapToObj(
-                                            n ->
-                                                    "nacos-%d.%s.default.svc.cluster.local:8848"
-                                                            .formatted(n, service))
-                                    .toList());
+                    start(run, example, manifests);
+                    run.connect(pods(service));
                     run.probe("before");
                     run.driver.init(
                             "--statefulset=nacos",

@@ -28,7 +28,11 @@ record Observation(
         CONFIG_PUBLISH,
         /** Whether the listener got the last acknowledged value of the config. */
         CONFIG_DELIVERY,
+        /** A server's answer for the config; wrong if it is absent or 5 s behind a publish. */
+        CONFIG_READ,
         DEPLOYMENT,
+        /** As {@link #CONSUMER_SAMPLE}, for the consumer and the providers that use gRPC. */
+        GRPC_SAMPLE,
         /** The steady instances that the consumer lacked between two samples. */
         CONSUMER_SAMPLE,
         /** The live instances that a server lacked; the subject is its phase, or {@link #NACOS}. */

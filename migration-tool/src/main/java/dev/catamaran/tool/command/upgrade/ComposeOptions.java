@@ -41,7 +41,8 @@ final class ComposeOptions {
                 new ComposeInit(
                         files.stream().map(one -> one.toAbsolutePath().normalize()).toList(),
                         request.image(),
-                        request.nacos2Image()));
+                        request.nacos2Image(),
+                        request.via()));
     }
 
     static Platform platform(UpgradeOptions.Session session, Path folder) {

@@ -19,8 +19,15 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param out the file to write, which may exist already
  * @param image the image of Catamaran
  * @param nacos2Image the image to upgrade to
+ * @param via the images of the releases that a roll passes
  */
-record InitRequest(CommandSpec spec, Path out, boolean json, String image, String nacos2Image) {
+record InitRequest(
+        CommandSpec spec,
+        Path out,
+        boolean json,
+        String image,
+        String nacos2Image,
+        List<String> via) {
 
     /** Writes the upgrade file, and returns the exit code. */
     int write(NewFile.Source source) throws IOException, InterruptedException {
@@ -36,10 +43,14 @@ record InitRequest(CommandSpec spec, Path out, boolean json, String image, Strin
         return new Replies(spec, json)
                 .done(
                         List.of(
-                                "Wrote %s with %d nodes. Read it, then run:"
-                                        .formatted(out, file.nodes().size()),
+                                "Wrote %s with %s. Read it, then run:"
+                                        .formatted(out, count(file.nodes().size())),
                                 "  catamaran upgrade check " + out),
                         List.of(),
                         Map.of("file", out.toString(), "nodes", file.nodes()));
+    }
+
+    static String count(int nodes) {
+        return nodes == 1 ? "a single server" : nodes + " nodes";
     }
 }

@@ -47,7 +47,8 @@ final class KubernetesOptions {
                         statefulSet,
                         Optional.ofNullable(namespace),
                         request.image(),
-                        request.nacos2Image()));
+                        request.nacos2Image(),
+                        request.via()));
     }
 
     static Platform platform(UpgradeOptions.Session session, Path folder) {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
         },
         synopsisSubcommandLabel = "[VERB]",
         description = {
-            "Takes a running cluster from Nacos 1.x to 2.x, one server at a time.",
+            "Upgrades a running Nacos, one server at a time: a cluster from 1.x or 2.x to 2.5, and"
+                    + " on to 3.x, or a single server to 2.5.",
             "",
             "FILE comes from upgrade init. The driver checks everything first, watches the cluster"
                 + " during every step, and undoes a step that does harm. If the run stops for any"
@@ -37,8 +38,8 @@ import picocli.CommandLine.Spec;
             "  catamaran upgrade upgrade.yaml",
             "",
             "Exit codes: 0 done, or paused by --until; 1 a step failed or was undone;",
-            "2 wrong usage or a wrong file; 3 refused (no server changed); 5 FINALIZED was",
-            "not confirmed."
+            "2 wrong usage or a wrong file; 3 refused (no server changed); 5 a step with no",
+            "way back was not confirmed."
         })
 public final class UpgradeCommand implements Callable<Integer> {
 

@@ -5,12 +5,17 @@ import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.records.ExportFile;
+import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,6 +39,10 @@ import picocli.CommandLine.Spec;
             "for-catamaran     moves the data of Nacos 1.3.1 or 1.3.2 aside",
             "for-nacos2        configures Nacos 2.x and gives it the member's data",
             "back-from-nacos2  gives the data of a stopped Nacos 2.x back",
+            "for-release       configures a later Nacos and gives it a copy of the data",
+            "set-aside         keeps a container's data, and leaves a copy in its place",
+            "put-back          returns the data that set-aside has kept",
+            "return-derby      gives the old data the Derby database of the later release",
             "for-nacos1        moves Catamaran's state and the raft logs aside",
             "pack              writes the 1.x records to standard output",
             "unpack            replaces them with those from standard input"
@@ -53,6 +62,10 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                     "for-catamaran",
                     "for-nacos2",
                     "back-from-nacos2",
+                    "for-release",
+                    "set-aside",
+                    "put-back",
+                    "return-derby",
                     "for-nacos1",
                     "pack",
                     "unpack");
@@ -80,14 +93,25 @@ final class UpgradeHomeCommand implements Callable<Integer> {
     @Option(
             names = "--nacos",
             paramLabel = "DIR",
-            description = "With for-nacos2 and back-from-nacos2: the unpacked Nacos 2.3 to 2.5.")
+            description =
+                    "With for-nacos2, back-from-nacos2, for-release and return-derby: the unpacked"
+                            + " Nacos.")
     private @Nullable Path nacos;
 
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            description = "With for-nacos2: this node's address in the member list.")
+            description =
+                    "With for-nacos2 and for-release: this node's address in the member list. With"
+                        + " set-aside: that of a standalone server, whose data is then converted.")
     private String address = "";
+
+    @Option(
+            names = "--release",
+            paramLabel = "VERSION",
+            description =
+                    "With set-aside, put-back, and return-derby in a container: the later release.")
+    private String release = "";
 
     @Option(names = "--json", description = "Print the outcome as JSON; not with pack.")
     private boolean json;
@@ -122,6 +146,25 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             return StoppedHome.at(home)
                     .forNacos2(nacos, Member.parse(address).orElseThrow(), System.getenv());
         }
+        if (action.equals("for-release")) {
+            if (nacos == null || Member.parse(address).isEmpty()) {
+                throw wrong("for-release needs --nacos DIR and --address HOST:PORT");
+            }
+            return StoppedHome.at(home)
+                    .forRelease(
+                            nacos,
+                            Member.parse(address).orElseThrow(),
+                            UpgradeHomeCommand::exportOnInput,
+                            System.getenv());
+        }
+        if (action.equals("return-derby") && nacos != null) {
+            StoppedHome.at(home);
+            StoppedHome.at(nacos);
+            return DataCopy.returnDerby(nacos.resolve("data"), home.resolve("data"));
+        }
+        if (List.of("set-aside", "put-back", "return-derby").contains(action)) {
+            return changeInPlace();
+        }
         if (action.equals("back-from-nacos2")) {
             if (nacos == null) {
                 throw wrong("back-from-nacos2 needs --nacos DIR");
@@ -134,6 +177,39 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             case "for-nacos1" -> stopped.forNacos1();
             default -> stopped.unpack(System.in);
         };
+    }
+
+    private String changeInPlace() throws IOException, Refusal {
+        if (!release.matches("\\d[\\w.-]*")
+                || (!address.isEmpty() && Member.parse(address).isEmpty())) {
+            throw wrong(action + " needs --release VERSION, and any --address as HOST:PORT");
+        }
+        StoppedHome.at(home);
+        Path data = home.resolve("data");
+        if (action.equals("return-derby")) {
+            return DataCopy.returnDerby(data, DataCopy.kept(data, release));
+        }
+        return action.equals("put-back")
+                ? DataCopy.back(data, release)
+                : new DataCopy(
+                                Member.parse(address).stream().mapToInt(Member::port).findAny(),
+                                UpgradeHomeCommand::exportOnInput)
+                        .inPlace(data, release);
+    }
+
+    /** The files of Nacos 1.3.1 and 1.3.2 lack the records. */
+    private static RecordSet exportOnInput() throws IOException {
+        Path file = Files.createTempFile("catamaran-records", ".jsonl");
+        try {
+            if (Files.copy(System.in, file, StandardCopyOption.REPLACE_EXISTING) == 0) {
+                throw new IOException(
+                        "the files of Nacos 1.3 lack the records. Give an export of the running"
+                                + " server on standard input");
+            }
+            return ExportFile.read(file).records();
+        } finally {
+            Files.delete(file);
+        }
     }
 
     private ParameterException wrong(String message) {

@@ -11,9 +11,12 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.hosts.HostsInit;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,10 +41,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         description = {
-            "Writes the upgrade file for a running cluster, which is only read.",
+            "Writes the upgrade file for a running cluster or single server, which is only read.",
             "",
             "With --ssh it finds each server's home, user, Java and unit, and the file needs no"
-                    + " commands. Without it, the file has example commands that you adapt."
+                    + " commands. Without it, the file has example commands that you adapt.",
+            "",
+            "The target is 2.3 to 2.5 for a cluster of 1.x, 2.5 for a single server or a cluster of"
+                    + " 2.0 to 2.4, and 3.x for a cluster of 2.5."
         },
         footer = {
             "",
@@ -81,7 +87,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--nacos2",
             paramLabel = "ARCHIVE",
-            description = "With --ssh: the .tar.gz of Nacos 2.3 to 2.5, on this machine.")
+            description = "With --ssh: the .tar.gz of the target, on this machine.")
     private @Nullable Path nacos2;
 
     @Option(
@@ -108,8 +114,16 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--nacos2-image",
             paramLabel = "IMAGE",
-            description = "For containers: the image of Nacos 2.3 to 2.5.")
+            description = "For containers: the image of the target.")
     private @Nullable String nacos2Image;
+
+    @Option(
+            names = "--via",
+            paramLabel = "RELEASE",
+            description =
+                    "For a cluster of 2.x: the archive or image of a release on the way; may be"
+                            + " repeated. upgrade check names those that are needed.")
+    private List<String> via = new ArrayList<>();
 
     @Mixin private ComposeOptions compose;
     @Mixin private KubernetesOptions kubernetes;
@@ -147,12 +161,28 @@ final class UpgradeInitCommand implements Callable<Integer> {
         }
         Listing cluster = list(address, credentials, findings);
         List<Member> members = cluster.members();
+        Way way = Way.of(members.size(), cluster.version());
+        if (!cluster.version().isEmpty()) {
+            if (ssh == null && way != Way.STAGED) {
+                findings.add(
+                        new Finding(
+                                "",
+                                "no-way",
+                                "example commands serve only a cluster of 1.x",
+                                "give --ssh, --compose or --statefulset"));
+            }
+            Finding.ofVia(way, via).ifPresent(findings::add);
+        }
         String text;
         try {
             if (ssh != null && nacos2 != null) {
                 text =
-                        new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2)
-                                .text(members, cluster.contextPath(), findings);
+                        new HostsInit(
+                                        ssh,
+                                        Optional.ofNullable(sshConfig),
+                                        nacos2,
+                                        via.stream().map(Path::of).toList())
+                                .text(way, members, cluster.contextPath(), findings);
             } else if (findings.isEmpty()) {
                 text =
                         Objects.requireNonNullElse(example, Example.SYSTEMD)
@@ -167,10 +197,10 @@ final class UpgradeInitCommand implements Callable<Integer> {
         return new Replies(spec, json)
                 .done(
                         List.of(
-                                "Wrote %s with %d nodes. %s, then run:"
+                                "Wrote %s with %s. %s, then run:"
                                         .formatted(
                                                 out,
-                                                members.size(),
+                                                InitRequest.count(members.size()),
                                                 ssh == null ? "Adapt its commands" : "Read it"),
                                 "  catamaran upgrade check " + out),
                         List.of(),
@@ -195,11 +225,12 @@ final class UpgradeInitCommand implements Callable<Integer> {
                     "For containers give --image, --nacos2-image and either --compose or"
                             + " --statefulset, without --member, --for, --ssh or --nacos2");
         }
-        InitRequest request = new InitRequest(spec, out, json, image, nacos2Image);
+        InitRequest request = new InitRequest(spec, out, json, image, nacos2Image, via);
         return compose.given() ? compose.init(request) : kubernetes.init(request);
     }
 
-    private record Listing(List<Member> members, String contextPath) {}
+    /** The version is empty if no server has answered. */
+    private record Listing(List<Member> members, String contextPath, String version) {}
 
     /**
      * Reads the member list, and adds what is wrong with it to the findings. Without a list it
@@ -211,7 +242,12 @@ final class UpgradeInitCommand implements Callable<Integer> {
         try (LiveServer server = new LiveServer(address, credentials)) {
             String contextPath = server.locate().context();
             try (HttpCluster cluster = new HttpCluster(contextPath, credentials, "")) {
-                return new Listing(parse(cluster.members(named), findings), contextPath);
+                Set<String> listed = cluster.members(named);
+                NodeState node = cluster.node(named);
+                return new Listing(
+                        parse(listed, node.leaders().isEmpty(), findings),
+                        contextPath,
+                        node.runs(Software.CATAMARAN) ? "1.x" : node.version());
             }
         } catch (IOException e) {
             String cause = "the member list cannot be read: " + e.getMessage();
@@ -225,11 +261,14 @@ final class UpgradeInitCommand implements Callable<Integer> {
                 throw new IOException(cause + ". Name a running Nacos 1.3 or later", e);
             }
             return new Listing(
-                    Member.parse(named).filter(UpgradeInitCommand::isPlain).stream().toList(), "");
+                    Member.parse(named).filter(UpgradeInitCommand::isPlain).stream().toList(),
+                    "",
+                    "");
         }
     }
 
-    private static List<Member> parse(Set<String> listed, List<Finding> findings) {
+    private static List<Member> parse(
+            Set<String> listed, boolean standalone, List<Finding> findings) {
         List<Member> members =
                 listed.stream()
                         .flatMap(entry -> Member.parse(entry).stream())
@@ -242,7 +281,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             "member-list",
                             "the member list has an entry that is not HOST:PORT",
                             "correct cluster.conf first"));
-        } else if (members.size() < 3) {
+        } else if (members.size() < 3 && !(standalone && members.size() == 1)) {
             findings.add(
                     new Finding(
                             "",

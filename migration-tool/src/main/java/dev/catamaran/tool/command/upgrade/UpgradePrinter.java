@@ -149,7 +149,8 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
                             + again
                             + (outcome == Outcome.UNCONFIRMED ? " --yes" : ""));
             if (!progress.rollback()
-                    && progress.remaining().contains(Step.of(Step.Kind.FINALIZED))) {
+                    && (progress.remaining().contains(Step.of(Step.Kind.FINALIZED))
+                            || progress.current().filter(Step::swapsForward).isPresent())) {
                 lines.add("Roll back: catamaran upgrade rollback " + again);
             }
         }

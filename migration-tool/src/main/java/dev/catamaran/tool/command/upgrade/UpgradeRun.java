@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.admin.StatusText;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Planner;
@@ -36,6 +37,11 @@ import picocli.CommandLine.ParameterException;
 /** The options of upgrade and upgrade rollback, and the run that they describe. */
 final class UpgradeRun {
 
+    private static final String FINALIZE = "After FINALIZED there is no rollback.";
+    private static final String THIS_STEP = "This step cannot be taken back.";
+    private static final String REMAINING_STEPS =
+            "The next step cannot be taken back, and your yes covers all later ones.";
+
     @Mixin private UpgradeOptions common;
 
     @Option(
@@ -51,7 +57,10 @@ final class UpgradeRun {
             description = "Pause after this step, such as catamaran-1, catamaran or soak.")
     private @Nullable String until;
 
-    @Option(names = "--yes", description = "Go on to FINALIZED without asking.")
+    @Option(
+            names = "--yes",
+            description =
+                    "Take the steps that have no way back, such as FINALIZED, without asking.")
     private boolean yes;
 
     @Option(
@@ -93,7 +102,8 @@ final class UpgradeRun {
         }
         try {
             JobLauncher.Result result = common.launch(session, words(rollback));
-            if (result.exitCode() == UpgradePrinter.UNCONFIRMED && typesYes()) {
+            if (result.exitCode() == UpgradePrinter.UNCONFIRMED
+                    && typesYes(session.file().way() == Way.STAGED ? FINALIZE : REMAINING_STEPS)) {
                 yes = true;
                 takeOver = false;
                 acceptMissing = false;
@@ -214,17 +224,18 @@ final class UpgradeRun {
                 preview -> confirms(preview, printer),
                 System.getProperty("user.name", "unknown"),
                 Worker.here().host(),
-                common.accepted());
+                common.accepted(),
+                step -> yes || typesYes(THIS_STEP));
     }
 
     private boolean confirms(OrderResult preview, UpgradePrinter printer) {
         StatusText.losses(preview).forEach(printer::progress);
-        return yes || typesYes();
+        return yes || typesYes(FINALIZE);
     }
 
     // from Java 22 on there may be a console without a terminal, whose input then simply ends
     @SuppressWarnings("SystemConsoleNull")
-    private static boolean typesYes() {
+    private static boolean typesYes(String warning) {
         Console console = System.console();
         if (console == null) {
             return false;
@@ -233,10 +244,7 @@ final class UpgradeRun {
         try {
             String answer =
                     CompletableFuture.supplyAsync(
-                                    () ->
-                                            console.readLine(
-                                                    "After FINALIZED there is no rollback. Type yes"
-                                                            + " to go on: "))
+                                    () -> console.readLine("%s Type yes to go on: ", warning))
                             .get();
             return answer != null && answer.strip().equalsIgnoreCase("yes");
         } catch (InterruptedException | ExecutionException noAnswer) {

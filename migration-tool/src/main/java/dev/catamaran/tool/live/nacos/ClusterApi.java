@@ -135,6 +135,14 @@ public record ClusterApi(Transport transport, ServerKind kind) {
         transport.send(ServerCall.of("POST", "/v1/core/ops/raft").jsonBody(body)).requireOk();
     }
 
+    /** Has the server with this raft address take a snapshot of each of its groups. */
+    public void requestSnapshots(String server) throws IOException {
+        String body =
+                JsonMapper.shared()
+                        .writeValueAsString(Map.of("command", "doSnapshot", "value", server));
+        transport.send(ServerCall.of("POST", "/v1/core/ops/raft").jsonBody(body)).requireOk();
+    }
+
     private JsonNode get(String path) throws IOException {
         return transport.send(ServerCall.get(path)).jsonIfOk();
     }

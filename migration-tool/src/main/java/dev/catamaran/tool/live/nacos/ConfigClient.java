@@ -24,7 +24,7 @@ public final class ConfigClient {
     private static final String V3 = "/v3/admin/cs/config";
 
     /** The {@code code} of a 3.x answer about a config or beta that does not exist. */
-    private static final int V3_NOT_FOUND = 20004;
+    static final int V3_NOT_FOUND = 20004;
 
     private static final int MAX_LISTINGS = 3;
 

@@ -42,12 +42,19 @@ public record Instances(Transport transport, ServerKind kind) {
 
     /** The instances that a client of 1.x would get. */
     public List<InstanceRecord> list(ServiceKey service) throws IOException {
-        ServerReply reply = transport.send(listing(service));
+        return list(service, listing(service));
+    }
+
+    List<InstanceRecord> list(ServiceKey service, ServerCall listing) throws IOException {
+        ServerReply reply = transport.send(listing);
         if (reply.says(Condition.NOT_SERVED)) {
             return List.of();
         }
         List<InstanceRecord> instances = new ArrayList<>();
-        List<Host> hosts = CatalogJson.parse(reply, CatalogJson.SERVED).hosts();
+        List<Host> hosts =
+                kind.isV3()
+                        ? CatalogJson.parse(reply, CatalogJson.HOSTS).list()
+                        : CatalogJson.parse(reply, CatalogJson.SERVED).hosts();
         for (Host host : requireNonNullElse(hosts, List.<Host>of())) {
             String ip = CatalogJson.required(host.ip(), reply);
             String cluster = requireNonNullElse(host.clusterName(), "");
@@ -71,7 +78,9 @@ public record Instances(Transport transport, ServerKind kind) {
 
     /** The request of {@link #list}, for a caller that judges the answer itself. */
     public ServerCall listing(ServiceKey service) {
-        return ServerCall.get("/v1/ns/instance/list").grouped(service);
+        return kind.isV3()
+                ? ServerCall.get(clientPath() + "/list").apart(service)
+                : ServerCall.get("/v1/ns/instance/list").grouped(service);
     }
 
     /** The request of {@link #register}. */
@@ -98,9 +107,10 @@ public record Instances(Transport transport, ServerKind kind) {
         send(withFields("PUT", adminPath(), instance, false));
     }
 
-    /** Asks a server of 1.x or 2.x to remove a service, which it refuses unless that is empty. */
+    /** Asks the server to remove a service, which it refuses unless that is empty. */
     public void removeIfEmpty(ServiceKey service) throws IOException {
-        transport.send(ServerCall.of("DELETE", Interface.V1.service()).grouped(service));
+        ServerCall call = ServerCall.of("DELETE", Interface.of(kind).service());
+        transport.send(kind.isV3() ? call.apart(service) : call.grouped(service));
     }
 
     /**
@@ -161,15 +171,14 @@ public record Instances(Transport transport, ServerKind kind) {
         }
     }
 
-    private ServerCall withFields(
-            String method, String path, InstanceRecord instance, boolean enabled) {
+    ServerCall withFields(String method, String path, InstanceRecord instance, boolean enabled) {
         return call(method, path, instance)
                 .inQuery("weight", Double.toString(instance.weight()))
                 .inQuery("enabled", Boolean.toString(enabled))
                 .inQuery("metadata", JSON.writeValueAsString(instance.metadata()));
     }
 
-    private ServerCall call(String method, String path, InstanceRecord instance) {
+    ServerCall call(String method, String path, InstanceRecord instance) {
         InstanceKey key = instance.key();
         ServiceKey service = key.service();
         return ServerCall.of(method, path)
@@ -190,7 +199,7 @@ public record Instances(Transport transport, ServerKind kind) {
         return Interface.of(kind).instance();
     }
 
-    private void send(ServerCall call) throws IOException {
+    void send(ServerCall call) throws IOException {
         ServerReply reply = transport.send(call);
         if (!reply.isDone()) {
             throw BadReplyException.of(reply);

@@ -4,33 +4,47 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The requests that an application makes for one config in the default namespace of a server of 1.x
- * or 2.x. Unlike {@link ConfigClient} it reads from the server's cache, which follows a publish
- * after a moment.
+ * The requests that an application makes for one config in the default namespace. Unlike {@link
+ * ConfigClient} it reads from the server's cache, which follows a publish after a moment.
  */
-public record ServedConfig(String group, String dataId) {
+public record ServedConfig(String group, String dataId, ServerKind kind) {
+
+    private static final String V3_ADMIN = "/v3/admin/cs/config";
+
+    /** For a server of 1.x or 2.x. */
+    public ServedConfig(String group, String dataId) {
+        this(group, dataId, ServerKind.ANY_WITH_V1);
+    }
 
     public ServerCall publication(String content) {
-        return call("POST").with("content", content);
+        return call("POST", V3_ADMIN).with("content", content);
     }
 
     public ServerCall reading() {
-        return call("GET");
+        return call("GET", "/v3/client/cs/config");
     }
 
     public ServerCall removal() {
-        return call("DELETE");
+        return call("DELETE", V3_ADMIN);
     }
 
     /** The content that clients get; empty if there is no such config. */
     public Optional<String> read(Transport transport) throws IOException {
-        ServerReply reply = transport.send(reading());
-        return reply.status() == 404 ? Optional.empty() : Optional.of(reply.requireOk().text());
+        return content(transport.send(reading()));
     }
 
-    private ServerCall call(String method) {
-        return ServerCall.of(method, ConfigClient.V1)
+    /** The content in an answer to {@link #reading}; empty if there is no such config. */
+    public Optional<String> content(ServerReply reply) throws IOException {
+        if (reply.status() == 404 || (kind.isV3() && reply.code() == ConfigClient.V3_NOT_FOUND)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                kind.isV3() ? reply.data().path("content").asString("") : reply.requireOk().text());
+    }
+
+    private ServerCall call(String method, String pathOf3x) {
+        return ServerCall.of(method, kind.isV3() ? pathOf3x : ConfigClient.V1)
                 .inQuery("dataId", dataId)
-                .inQuery("group", group);
+                .inQuery(kind.isV3() ? "groupName" : "group", group);
     }
 }

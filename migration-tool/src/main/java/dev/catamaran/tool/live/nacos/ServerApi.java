@@ -13,16 +13,18 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a server of 1.x or 2.x says about itself. Unless a method says otherwise, a bad answer reads
- * as one that tells nothing; a caller that needs the reason passes a transport that throws it.
+ * What a server says about itself. Of 3.x it reads only the state, status, switches and
+ * connections. Unless a method says otherwise, a bad answer reads as one that tells nothing; a
+ * caller that needs the reason passes a transport that throws it.
  */
-public record ServerApi(Transport transport) {
+public record ServerApi(Transport transport, ServerKind kind) {
 
     static final String STATE = "/v1/console/server/state";
     static final String STATE_V3 = "/v3/admin/core/state";
     static final String METRICS = "/v1/ns/operator/metrics";
     static final String UPGRADE_METRICS = "/v1/ns/upgrade/ops/metrics";
     static final String SWITCHES = "/v1/ns/operator/switches";
+    private static final String SWITCHES_V3 = "/v3/admin/ns/ops/switches";
     private static final String READINESS = "/v1/console/health/readiness";
 
     private static final int MAX_NAMES = 1_000;
@@ -53,8 +55,21 @@ public record ServerApi(Transport transport) {
             List<String> onlyV1,
             List<String> onlyV2) {}
 
+    /** A client's gRPC connection, with what the client calls itself. */
+    public record Connection(String ip, String agent) {}
+
+    /** For a server of 1.x or 2.x. */
+    public ServerApi(Transport transport) {
+        this(transport, ServerKind.ANY_WITH_V1);
+    }
+
+    /** The content of a good answer to the route that this kind of server has. */
+    private JsonNode content(String path, String pathOf3x) throws IOException {
+        return kind.isV3() ? get(pathOf3x).jsonIfOk().path("data") : get(path).jsonIfOk();
+    }
+
     public State state() throws IOException {
-        JsonNode json = get(STATE).jsonIfOk();
+        JsonNode json = content(STATE, STATE_V3);
         // the mode's field was renamed in 2.3
         boolean standalone =
                 Stream.of("standalone_mode", "startup_mode")
@@ -67,11 +82,11 @@ public record ServerApi(Transport transport) {
 
     /** The status of its naming module, such as {@code UP} or {@code STARTING}. */
     public String namingStatus() throws IOException {
-        return get(METRICS).jsonIfOk().path("status").asString("");
+        return content(METRICS, "/v3/admin/ns/ops/metrics").path("status").asString("");
     }
 
     public boolean isReady() throws IOException {
-        return get(READINESS).isOk();
+        return kind.isV3() ? get(STATE_V3 + "/readiness").isDone() : get(READINESS).isOk();
     }
 
     /** Why it is not ready, in its own words; empty unless it says so. */
@@ -146,21 +161,55 @@ public record ServerApi(Transport transport) {
 
     /** What the client of each gRPC connection calls itself; other servers are left out. */
     public List<String> connectedClients() throws IOException {
-        return get("/v2/core/loader/current")
-                .jsonIfOk()
+        return connections().stream().map(Connection::agent).toList();
+    }
+
+    /** The gRPC connections of clients. */
+    public List<Connection> connections() throws IOException {
+        return content("/v2/core/loader/current", "/v3/admin/core/loader/current")
                 .valueStream()
                 .map(connection -> connection.path("metaInfo"))
                 .filter(JsonNode::isObject)
                 .filter(who -> !who.at("/labels/source").asString("").equals("cluster"))
-                .map(who -> who.path("version").asString(""))
-                .filter(version -> !version.startsWith("Nacos-Server"))
+                .map(
+                        who ->
+                                new Connection(
+                                        who.path("clientIp").asString(""),
+                                        who.path("version").asString("")))
+                .filter(one -> !one.agent().startsWith("Nacos-Server"))
+                .toList();
+    }
+
+    /** Asks the busiest servers of the cluster to send gRPC clients to the idlest. */
+    public void rebalance() throws IOException {
+        transport
+                .send(
+                        kind.isV3()
+                                ? ServerCall.of("POST", "/v3/admin/core/loader/smartReloadCluster")
+                                        .inQuery("loaderFactor", "0.1")
+                                : ServerCall.get("/v2/core/loader/smartReloadCluster"))
+                .requireOk();
+    }
+
+    /**
+     * The addresses of the ephemeral instances that a server of 2.2 on keeps by HTTP heartbeats.
+     */
+    public List<String> heartbeatAddresses() throws IOException {
+        return get("/v2/ns/client/list")
+                .jsonIfOk()
+                .path("data")
+                .valueStream()
+                .map(id -> id.asString(""))
+                .filter(id -> id.endsWith("#true"))
+                .map(id -> id.replaceFirst(":\\d+#true$", ""))
                 .toList();
     }
 
     /** The naming switches that have a plain value. Fails on a bad answer. */
     public Map<String, String> switches() throws IOException {
         Map<String, String> switches = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> one : get(SWITCHES).json().properties()) {
+        for (Map.Entry<String, JsonNode> one :
+                (kind.isV3() ? get(SWITCHES_V3).data() : get(SWITCHES).json()).properties()) {
             if (one.getValue().isValueNode() && !one.getValue().isNull()) {
                 switches.put(one.getKey(), one.getValue().asString());
             }
@@ -183,9 +232,18 @@ public record ServerApi(Transport transport) {
         transport.send(checkSwitch(on)).requireOk();
     }
 
-    private static ServerCall checkSwitch(boolean on) {
-        return ServerCall.of("PUT", SWITCHES)
-                .inQuery("entry", "check")
+    /** Ends the 1.x store of a 2.0 or 2.1 cluster for good. Fails on a bad answer. */
+    public void closeDoubleWrite() throws IOException {
+        transport.send(switchCall("doubleWriteEnabled", false)).requireOk();
+    }
+
+    private ServerCall checkSwitch(boolean on) {
+        return switchCall("check", on);
+    }
+
+    private ServerCall switchCall(String entry, boolean on) {
+        return ServerCall.of("PUT", kind.isV3() ? SWITCHES_V3 : SWITCHES)
+                .inQuery("entry", entry)
                 .inQuery("value", Boolean.toString(on));
     }
 

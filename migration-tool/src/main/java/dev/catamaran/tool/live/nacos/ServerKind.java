@@ -16,7 +16,10 @@ public record ServerKind(Generation generation, String version) {
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     /** For the calls of the v1 API that 1.2 to 2.x and Catamaran members take alike. */
-    static final ServerKind ANY_WITH_V1 = new ServerKind(Generation.V2X, "");
+    public static final ServerKind ANY_WITH_V1 = new ServerKind(Generation.V2X, "");
+
+    /** For the calls of the v3 API. */
+    public static final ServerKind ANY_WITH_V3 = new ServerKind(Generation.V3X, "");
 
     public ServerKind {
         requireNonNull(generation, "generation is null");

@@ -5,9 +5,11 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.SchemaFindings;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
@@ -75,7 +77,9 @@ final class ComposeCheck {
                 "make docker ps and docker compose config work for this user and these files");
     }
 
-    void engineAndImages() throws IOException, InterruptedException {
+    /** Returns the releases, if every image can be used. */
+    Optional<ReleaseImages> engineAndImages(Way way, List<String> via)
+            throws IOException, InterruptedException {
         findings.addAll(ComposeFindings.ofEngine(containers));
         if (isUsable(compose.image())) {
             try {
@@ -88,17 +92,33 @@ final class ComposeCheck {
                         "name an image that was built from Catamaran's Dockerfile");
             }
         }
-        if (isUsable(compose.nacos2Image())) {
-            try {
-                Docker.shellIn(compose.nacos2Image()).nacos2Version();
-            } catch (IOException e) {
-                add(
-                        "",
-                        "image",
-                        compose.nacos2Image() + " cannot be used: " + e.getMessage(),
-                        "name an image of Nacos 2.3 to 2.5");
+        Map<String, String> releases = new LinkedHashMap<>();
+        List<String> images = ReleaseImages.named(via, compose.nacos2Image());
+        for (String image : images) {
+            if (isUsable(image)) {
+                try {
+                    releases.put(
+                            image,
+                            ReleaseImages.require(Docker.shellIn(image).nacosVersion(), way));
+                } catch (IOException e) {
+                    add(
+                            "",
+                            "image",
+                            image + " cannot be used: " + e.getMessage(),
+                            ReleaseImages.remedy(way));
+                }
             }
         }
+        return Optional.of(new ReleaseImages(releases))
+                .filter(all -> releases.size() == images.size());
+    }
+
+    /** Whether a service runs the image of the operator's files. */
+    boolean runsOwnImage(String service) {
+        String image = model.service(service).path("image").asString("");
+        return containers.stream()
+                .filter(one -> one.serves(compose.project(), service))
+                .allMatch(one -> one.imageName().equals(image));
     }
 
     private boolean isUsable(String image) throws IOException, InterruptedException {
@@ -121,7 +141,7 @@ final class ComposeCheck {
         return true;
     }
 
-    /** Checks a node that runs Nacos 1.x, and reads its settings. */
+    /** Checks a node that runs the old Nacos, and reads its settings. */
     void node(String address, String service) throws IOException, InterruptedException {
         List<Container> own =
                 containers.stream().filter(one -> one.serves(compose.project(), service)).toList();
@@ -157,13 +177,7 @@ final class ComposeCheck {
             ContainerSettings read =
                     ContainerSettings.read(container.shell(), container.started(), member, salt);
             settings.put(address, read);
-            if (!read.process().version().startsWith("1.")) {
-                add(
-                        address,
-                        "version",
-                        "the container does not run Nacos 1.x",
-                        "see catamaran plan");
-            }
+
         } catch (IOException e) {
             add(
                     address,
@@ -243,8 +257,8 @@ final class ComposeCheck {
     }
 
     /** Checks the database with a node's saved settings. */
-    void database(Workspace workspace, String address) throws IOException, InterruptedException {
-        String version = Docker.shellIn(compose.nacos2Image()).nacos2Version();
+    void database(Workspace workspace, String address, String version)
+            throws IOException, InterruptedException {
         Output output =
                 Docker.attempt(
                         workspace.tool(

@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,8 +29,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Finds the Nacos cluster of a running Compose project, and writes its upgrade file.
  *
  * @param files the Compose files, as absolute paths
+ * @param via the images of the releases that a roll passes
  */
-public record ComposeInit(List<Path> files, String image, String nacos2Image)
+public record ComposeInit(List<Path> files, String image, String nacos2Image, List<String> via)
         implements NewFile.Source {
 
     @Override
@@ -80,10 +82,19 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image)
                         new Compose(model.project(), List.of(), "", image, nacos2Image, services),
                         model,
                         all);
-        check.engineAndImages();
+
         for (Map.Entry<String, String> node : services.entrySet()) {
             check.node(node.getKey(), node.getValue());
         }
+        Way way =
+                Way.of(
+                        services.size(),
+                        check.settings().values().stream()
+                                .map(one -> one.process().version())
+                                .findFirst()
+                                .orElse(""));
+        check.engineAndImages(way, via);
+        Finding.ofVia(way, via).filter(any -> !check.settings().isEmpty()).ifPresent(findings::add);
         findings.addAll(check.findings());
         // the login and --accept are given later, to upgrade check
         ContainerSettings.judge(check.settings(), true, Set.of()).findings().stream()
@@ -93,10 +104,12 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image)
             return Optional.empty();
         }
         String text =
-                text(
-                        model.project(),
-                        services,
-                        check.settings().values().iterator().next().contextPath());
+                way.adapt(
+                        text(
+                                model.project(),
+                                services,
+                                check.settings().values().iterator().next().contextPath()),
+                        via);
         UpgradeFileReader.parse("the new file", text);
         return Optional.of(new NewFile(text, List.copyOf(services.keySet())));
     }
@@ -153,6 +166,21 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image)
                         .map(servers -> Stream.of(servers.split("\\s+")).sorted().toList())
                         .distinct()
                         .toList();
+        List<Container> standalone =
+                running.stream()
+                        .filter(one -> "standalone".equals(one.variables().get("MODE")))
+                        .toList();
+        if (lists.isEmpty() && standalone.size() == 1) {
+            String service = standalone.get(0).label("service");
+            return Map.of(
+                    service
+                            + ":"
+                            + standalone
+                                    .get(0)
+                                    .variables()
+                                    .getOrDefault("NACOS_APPLICATION_PORT", "8848"),
+                    service);
+        }
         if (lists.size() != 1 || lists.get(0).size() < 3) {
             findings.add(
                     new Finding(
@@ -162,8 +190,8 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image)
                                     ? "the containers differ in NACOS_SERVERS"
                                     : "no running container of the project %s lists three or more servers in NACOS_SERVERS"
                                             .formatted(project),
-                            "name the Compose file of one running cluster; for a single server, see"
-                                    + " catamaran plan"));
+                            "name the Compose file of one running cluster, or of one server with"
+                                    + " MODE=standalone"));
             return Map.of();
         }
         Map<String, String> services = new LinkedHashMap<>();

@@ -13,15 +13,18 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.node.TrialStart;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -30,12 +33,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The platform {@code compose}. Every command can be repeated. */
@@ -81,6 +86,8 @@ public final class ComposePlatform implements Platform {
     /** The definitions of the trial service that have served. */
     private final Set<JsonNode> proved = new HashSet<>();
 
+    private @Nullable ReleaseImages releases;
+
     /**
      * Runs nothing yet. From now on, this process resolves the members' names by their containers.
      *
@@ -111,19 +118,29 @@ public final class ComposePlatform implements Platform {
             Optional<Finding> remote = ComposeCheck.remoteEngine();
             return remote.isPresent()
                     ? CheckResult.of(List.of(remote.get()))
-                    : checkAndSave(cluster.running(Software.NACOS_1), accepted);
+                    : checkAndSave(cluster, accepted);
         } catch (IOException e) {
             return CheckResult.of(List.of(ComposeCheck.unreadable(e)));
         }
     }
 
-    private CheckResult checkAndSave(List<String> onNacos1, Set<String> accepted)
+    private CheckResult checkAndSave(ClusterState cluster, Set<String> accepted)
             throws IOException, InterruptedException {
         ComposeModel model = Docker.resolve(Optional.of(compose.project()), workspace.sources());
         ComposeCheck check = new ComposeCheck(compose, model, Docker.containers());
-        check.engineAndImages();
+        Optional<ReleaseImages> images = check.engineAndImages(file.way(), file.via());
+        images.ifPresent(read -> releases = read);
+        List<String> old =
+                isStaged()
+                        ? cluster.running(Software.NACOS_1)
+                        : cluster.where(
+                                node ->
+                                        images.map(read -> node.runsBefore(read.target()))
+                                                        .orElse(true)
+                                                && check.runsOwnImage(
+                                                        workspace.service(node.address())));
         check.helpers(file.companion(), Workspace.member(file.addresses().get(0)));
-        for (String address : onNacos1) {
+        for (String address : old) {
             log.accept("  checking " + address);
             check.node(address, workspace.service(address));
         }
@@ -133,21 +150,54 @@ public final class ComposePlatform implements Platform {
                 check.findings().isEmpty()
                         && check.settings().values().stream()
                                 .allMatch(one -> one.report().findings().isEmpty());
-        if (sound && !onNacos1.isEmpty()) {
+        if (sound && !old.isEmpty()) {
             workspace.save(model);
             for (Map.Entry<String, ContainerSettings> node : check.settings().entrySet()) {
-                workspace.save(workspace.service(node.getKey()), node.getValue());
+                workspace.save(
+                        workspace.service(node.getKey()),
+                        node.getValue().forRelease(releases().target()));
             }
-            check.database(workspace, onNacos1.get(0));
+            if (!settings.embedded()) {
+                check.database(workspace, old.get(0), releases().schemaVersion());
+            }
         }
-        return new CheckResult(check.findings(), check.notes()).and(settings);
+        return new CheckResult(check.findings(), check.notes())
+                .and(settings)
+                .and(CheckResult.ofReleases(images.map(ReleaseImages::versions).orElse(List.of())));
+    }
+
+    private boolean isStaged() {
+        return file.way() == Way.STAGED;
+    }
+
+    /** Read once in each run, since the file may name other images than at the check. */
+    private ReleaseImages releases() throws IOException, InterruptedException {
+        if (releases == null) {
+            Map<String, String> read = new LinkedHashMap<>();
+            for (String image : ReleaseImages.named(file.via(), compose.nacos2Image())) {
+                read.put(image, Docker.shellIn(image).nacosVersion());
+            }
+            releases = new ReleaseImages(read);
+        }
+        return releases;
     }
 
     @Override
     public void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
+        run(name, address, Step.of(Step.Kind.PREFLIGHT));
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
         try {
-            new Action(name, address, workspace.service(address)).run();
+            Action action = new Action(name, address, workspace.service(address));
+            if (name.isOfSwap()) {
+                action.swap(step, releases());
+            } else {
+                action.run();
+            }
             started.add(name.key() + " " + address);
         } catch (IOException e) {
             throw new StepFailedException(
@@ -204,7 +254,7 @@ public final class ComposePlatform implements Platform {
                                     service, "schema", "dump", "--home", HOME, "--out", dump));
                 }
                 case SCHEMA -> {
-                    String version = Docker.shellIn(compose.nacos2Image()).nacos2Version();
+                    String version = releases().schemaVersion();
                     execute(
                             workspace.tool(
                                     service,
@@ -253,6 +303,38 @@ public final class ComposePlatform implements Platform {
                     } else {
                         start(Stage.NACOS1);
                     }
+                }
+                default -> throw new IllegalArgumentException(name + " is no command of Compose");
+            }
+        }
+
+        void swap(Step step, ReleaseImages images)
+                throws IOException, StepFailedException, InterruptedException {
+            switch (name) {
+                case STOP_OLD, STOP_NEW -> stop(NACOS1_STOP_SECONDS);
+                case PREPARE_NEW, RETURN_DERBY ->
+                        onHome(
+                                ReleaseImages.dataVerb(name, step, file.way(), address),
+                                file.way() == Way.SINGLE
+                                        ? processes.carriedRecords()
+                                        : CommandProcess.Input.NONE);
+                case START_NEW ->
+                        up(workspace.compose(step.to(), images.requireImageOf(step.to())), service);
+                case START_OLD -> {
+                    Optional<Container> original = withDataInLayer();
+                    if (original.isPresent()) {
+                        execute(List.of("docker", "start", original.get().id()));
+                        return;
+                    }
+                    onHome(
+                            ReleaseImages.dataVerb(name, step, file.way(), address),
+                            CommandProcess.Input.NONE);
+                    Optional<String> hop = images.imageOf(step.from());
+                    up(
+                            hop.isPresent()
+                                    ? workspace.compose(step.from(), hop.get())
+                                    : workspace.compose(Stage.OLD),
+                            service);
                 }
                 default -> throw new IllegalArgumentException(name + " is no command of Compose");
             }
@@ -360,11 +442,17 @@ public final class ComposePlatform implements Platform {
         /** Runs an action of {@code upgrade home} on the data of the stopped container. */
         private void onHome(String action)
                 throws IOException, StepFailedException, InterruptedException {
-            keepData(Stage.NACOS1);
+            onHome(List.of("upgrade", "home", action, HOME), CommandProcess.Input.NONE);
+        }
+
+        private void onHome(List<String> verb, CommandProcess.Input input)
+                throws IOException, StepFailedException, InterruptedException {
+            Stage old = isStaged() ? Stage.NACOS1 : Stage.OLD;
+            keepData(old);
             if (container(service).isEmpty()) {
-                create(Stage.NACOS1);
+                create(old);
             }
-            execute(
+            List<String> start =
                     List.of(
                             "docker",
                             "run",
@@ -373,11 +461,8 @@ public final class ComposePlatform implements Platform {
                             "--network=none",
                             "--log-driver=none",
                             "--volumes-from=" + existing().id(),
-                            compose.image(),
-                            "upgrade",
-                            "home",
-                            action,
-                            HOME));
+                            compose.image());
+            processes.run(name, address, List.of(join(start, verb.toArray(String[]::new))), input);
         }
 
         private void prove() throws IOException, StepFailedException, InterruptedException {
@@ -420,7 +505,7 @@ public final class ComposePlatform implements Platform {
                 }
                 Ticker.SYSTEM.pause(POLL);
             }
-            boolean logins = workspace.settings(service).report().logins();
+            boolean logins = workspace.settings(service).trialHasLogins();
             TrialStart.exercise(trial, logins ? admin : Credentials.NONE, node);
         }
     }
@@ -466,7 +551,19 @@ public final class ComposePlatform implements Platform {
                         .formatted(workspace.folder());
         Path source = workspace.sources().get(0);
         String next;
-        if (upgraded) {
+        if (!isStaged()) {
+            next =
+                    upgraded
+                            ? "Use %s in place of %s from now on: docker compose up on the old file would start the old release again."
+                                    .formatted(
+                                            workspace.file(
+                                                    releases == null
+                                                            ? "VERSION"
+                                                            : releases.target()),
+                                            source)
+                            : "Do not run docker compose up on %s. Once every server runs its first release again, use %s in its place, if the driver has written that."
+                                    .formatted(source, workspace.file(Stage.OLD));
+        } else if (upgraded) {
             next =
                     "Use %s in place of %s from now on: docker compose up on the old file would start Nacos 1.x again."
                             .formatted(workspace.file(Stage.NACOS2), source);

@@ -38,6 +38,8 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     /** What the nodes' services run. */
     enum Stage {
         NACOS1("compose.nacos1.yaml"),
+        /** The same outside the staged way. */
+        OLD("compose.old.yaml"),
         CATAMARAN("compose.catamaran.yaml"),
         NACOS2("compose.nacos2.yaml");
 
@@ -118,7 +120,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
             model = model.withDataVolume(service);
-            if (stage != Stage.NACOS1) {
+            if (stage == Stage.CATAMARAN || stage == Stage.NACOS2) {
                 model = model.withGrpcPorts(service, member(node.getKey()).port());
             }
             if (stage == Stage.CATAMARAN) {
@@ -134,6 +136,23 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
             }
         }
         return compose(file(stage), model);
+    }
+
+    Path file(String release) {
+        return folder().resolve("compose.nacos-" + release + ".yaml");
+    }
+
+    /** The same for a release that follows another Nacos directly. */
+    List<String> compose(String release, String image) throws IOException {
+        ComposeModel model = model();
+        for (Map.Entry<String, String> node : compose.services().entrySet()) {
+            String service = node.getValue();
+            model =
+                    model.withDataVolume(service)
+                            .withGrpcPorts(service, member(node.getKey()).port())
+                            .withImage(service, image, settings(service).nacos2());
+        }
+        return compose(file(release), model);
     }
 
     /** The same for the companion, {@link #TRIAL} and {@link #TOOL}, all set up like one node. */

@@ -25,9 +25,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The real settings of a running Nacos 1.x container, and the variables to lay over its own for
- * each server that follows it. Holds secrets. While the report has findings, the variables for
- * Nacos 2.x may be missing.
+ * The real settings of a running Nacos container, and the variables to lay over its own for each
+ * server that follows it. Holds secrets. While the report has findings, the variables for Nacos 2.x
+ * may be missing.
  *
  * @param process as a file, the value of {@code CATAMARAN_SETTINGS} for a member and for verbs
  * @param companion for Nacos 2.x in config mode, as a cluster of itself
@@ -53,21 +53,32 @@ public record ContainerSettings(
             throws IOException, InterruptedException {
         try (ContainerCopy copy = ContainerCopy.create()) {
             ProcessSettings process = copy.read(shell, started);
-            return of(process, report(copy, process, address, salt));
+            return of(process, report(copy, process, address, salt), "2.x");
         } catch (Refusal | SchemaException | NacosProperties.UnresolvedException unreadable) {
             throw new IOException(unreadable.getMessage(), unreadable);
         }
     }
 
-    private static ContainerSettings of(ProcessSettings process, SettingsReport report) {
-        ImageVariables variables = new ImageVariables(process);
+    /** The same with the variables for the image of this release. */
+    public ContainerSettings forRelease(String release) {
+        return of(process, report, release);
+    }
+
+    /** Whether the trial start asks for a login. */
+    public boolean trialHasLogins() {
+        return report.logins() && !Boolean.TRUE.equals(report.derby());
+    }
+
+    private static ContainerSettings of(
+            ProcessSettings process, SettingsReport report, String release) {
+        ImageVariables variables = new ImageVariables(process, release);
         try {
             return new ContainerSettings(
                     process,
                     report,
                     variables.member(),
                     variables.nacos2(),
-                    variables.companion(),
+                    DatabaseSettings.of(process).direct() ? Map.of() : variables.companion(),
                     variables.trial());
         } catch (Refusal amongTheFindings) {
             return new ContainerSettings(process, report, Map.of(), Map.of(), Map.of(), Map.of());
@@ -106,7 +117,8 @@ public record ContainerSettings(
                                 .toList(),
                         report.digests(),
                         report.heapMb(),
-                        report.notes());
+                        report.notes(),
+                        report.derby());
         String json = JsonMapper.shared().writeValueAsString(usable);
         return JsonMapper.shared()
                 .readValue(json.replace(copy.root().toString(), ""), SettingsReport.class);

@@ -41,29 +41,17 @@ public interface ContainerShell {
         save("cat '" + path.replace("'", "'\\''") + "'", file);
     }
 
-    /** The {@link #nacos2Version(Path) version} of the container's Nacos. */
-    default String nacos2Version() throws IOException, InterruptedException {
+    /** The version of the container's Nacos, such as {@code 2.5.1}. */
+    default String nacosVersion() throws IOException, InterruptedException {
         Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
         try {
             save("[ ! -f %1$s ] || cat %1$s".formatted(HOME + "/" + ServerJar.PATH), jar);
-            return nacos2Version(jar);
+            return ServerJar.read(jar)
+                    .orElseThrow(() -> new IOException("it has no Nacos server in " + HOME))
+                    .version()
+                    .toString();
         } finally {
             Files.delete(jar);
         }
-    }
-
-    /**
-     * The version of an image's jar, such as {@code 2.5.1}.
-     *
-     * @throws IOException if it is no Nacos from 2.3 to 2.5
-     */
-    static String nacos2Version(Path jar) throws IOException {
-        ServerJar server =
-                ServerJar.read(jar)
-                        .orElseThrow(() -> new IOException("it has no Nacos server in " + HOME));
-        if (server.version().major() != 2 || server.version().minor() < 3) {
-            throw new IOException("it holds Nacos " + server.version());
-        }
-        return server.version().toString();
     }
 }

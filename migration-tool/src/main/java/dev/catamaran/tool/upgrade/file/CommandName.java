@@ -25,6 +25,13 @@ public enum CommandName {
     UNPACK_RECORDS(Target.NODE, Need.ALWAYS),
     PREPARE_NACOS1(Target.NODE, Need.ALWAYS),
     START_NACOS1(Target.NODE, Need.ALWAYS),
+    STOP_OLD(Target.NODE, Need.OPTIONAL),
+    PREPARE_NEW(Target.NODE, Need.OPTIONAL),
+    START_NEW(Target.NODE, Need.OPTIONAL),
+    STOP_NEW(Target.NODE, Need.OPTIONAL),
+    RETURN_DERBY(Target.NODE, Need.OPTIONAL),
+    START_OLD(Target.NODE, Need.OPTIONAL),
+    HAND_BACK(Target.FIRST_NODE, Need.OPTIONAL),
     BEFORE_NODE(Target.NODE, Need.OPTIONAL),
     AFTER_NODE(Target.NODE, Need.OPTIONAL);
 
@@ -52,6 +59,11 @@ public enum CommandName {
     /** Whether it stands under {@code hooks}, which a file of any platform may have. */
     public boolean isHook() {
         return this == BEFORE_NODE || this == AFTER_NODE;
+    }
+
+    /** Whether it swaps one Nacos release for another, which only built-in platforms can do. */
+    public boolean isOfSwap() {
+        return compareTo(STOP_OLD) >= 0 && compareTo(HAND_BACK) <= 0;
     }
 
     /** Its key in the file. */

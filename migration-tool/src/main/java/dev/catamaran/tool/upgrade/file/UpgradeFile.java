@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
  * @param commands for each name, the argument lists that are run one after the other
  * @param undoesHarm whether a harmful step is taken back without being asked
  * @param deployment empty for the platform {@code commands}, the only one with more than hooks
+ * @param via for the rolling way, the archives or images of the releases before the target
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -23,7 +24,9 @@ public record UpgradeFile(
         AllowedMissing allowedMissing,
         Map<CommandName, List<List<String>>> commands,
         boolean undoesHarm,
-        Optional<Deployment> deployment) {
+        Optional<Deployment> deployment,
+        Way way,
+        List<String> via) {
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
     static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{([a-z][a-z0-9_-]*)}");
@@ -77,11 +80,23 @@ public record UpgradeFile(
                 allowedMissing,
                 commands,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                Way.STAGED,
+                List.of());
+    }
+
+    /** Whether the servers serve configuration, which the driver then probes too. */
+    public boolean hasConfigs() {
+        return companion.isPresent() || way != Way.STAGED;
     }
 
     /** Whether the platform has this command. */
     public boolean has(CommandName name) {
+        if (name.isOfSwap()) {
+            // only a StatefulSet is under the driver's control until the job ends
+            return way != Way.STAGED
+                    && (name != CommandName.HAND_BACK || deployment(Kubernetes.class).isPresent());
+        }
         return deployment
                 .filter(known -> !name.isHook())
                 .map(known -> known.has(name, companion.isPresent()))

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -31,6 +32,8 @@ public final class UpgradeFileReader {
     private static final List<String> KEYS =
             List.of(
                     "nodes",
+                    "way",
+                    "via",
                     "companion",
                     "context-path",
                     "soak",
@@ -60,6 +63,9 @@ public final class UpgradeFileReader {
                     "kubernetes",
                     "kubernetes");
 
+    private static final Map<String, Way> WAY_OF_KEY =
+            new TreeMap<>(Map.of("companion", Way.STAGED, "via", Way.ROLLING));
+
     private static final List<String> DERIVED = List.of("ip", "port", "companion");
     private static final Pattern NEAR_PLACEHOLDER = Pattern.compile("(?<!\\$)\\{ *([\\w-]+) *}");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) ?([smhd])");
@@ -87,16 +93,19 @@ public final class UpgradeFileReader {
         YamlValue root = YamlValue.parse(name, text);
         Map<String, YamlValue> keys = root.map(KEYS);
         YamlValue listed = required(root, keys, "nodes", "List the cluster's servers.");
-        List<Node> nodes = nodes(listed);
+        Way way = way(keys);
+        List<Node> nodes = nodes(listed, way);
         Optional<Node> companion =
-                companion(
-                        required(
-                                root,
-                                keys,
-                                "companion",
-                                "Give its address, or none if the cluster uses neither"
-                                        + " configuration nor logins."),
-                        nodes);
+                way != Way.STAGED
+                        ? Optional.empty()
+                        : companion(
+                                required(
+                                        root,
+                                        keys,
+                                        "companion",
+                                        "Give its address, or none if the cluster uses neither"
+                                                + " configuration nor logins."),
+                                nodes);
         Optional<Deployment> deployment = deployment(root, keys, listed, nodes);
         if (deployment.orElse(null) instanceof Hosts hosts
                 && companion.isPresent()
@@ -107,10 +116,17 @@ public final class UpgradeFileReader {
                                     + " port.");
         }
         Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
+        if (deployment.isEmpty() && way != Way.STAGED) {
+            throw required(root, keys, "way", "")
+                    .wrong(
+                            "your own commands serve only the staged way. Write the file with"
+                                    + " catamaran upgrade init --ssh, --compose or --statefulset.");
+        }
         if (deployment.isEmpty()) {
             YamlValue section =
                     required(root, keys, "commands", "catamaran upgrade init writes examples.");
-            commands.putAll(commands(section, one -> !one.isHook(), nodes, companion));
+            commands.putAll(
+                    commands(section, one -> !one.isHook() && !one.isOfSwap(), nodes, companion));
         }
         YamlValue hooks = keys.get("hooks");
         if (hooks != null) {
@@ -124,7 +140,40 @@ public final class UpgradeFileReader {
                 allowedMissing(keys.get("allow-missing")),
                 commands,
                 choice(keys.get("on-harm"), "stop", "undo").equals("undo"),
-                deployment);
+                deployment,
+                way,
+                via(keys.get("via"), deployment));
+    }
+
+    private static Way way(Map<String, YamlValue> keys) throws InvalidFileException {
+        Way way =
+                Way.valueOf(
+                        choice(keys.get("way"), "staged", "rolling", "single")
+                                .toUpperCase(Locale.ROOT));
+        for (Map.Entry<String, Way> owner : WAY_OF_KEY.entrySet()) {
+            YamlValue value = keys.get(owner.getKey());
+            if (value != null && owner.getValue() != way) {
+                throw value.wrong(
+                        "this key belongs to way: %s. Remove it, or set that way."
+                                .formatted(owner.getValue().key()));
+            }
+        }
+        return way;
+    }
+
+    private static List<String> via(@Nullable YamlValue value, Optional<Deployment> deployment)
+            throws InvalidFileException {
+        List<String> via = new ArrayList<>();
+        if (value != null && !value.isEmpty()) {
+            boolean archives = deployment.orElse(null) instanceof Hosts;
+            for (YamlValue item : value.list("a list of archives or images")) {
+                via.add(
+                        archives
+                                ? Compose.text(item, Compose.PATH, "the path of an archive")
+                                : Compose.text(item, Compose.IMAGE, "an image, as NAME:TAG"));
+            }
+        }
+        return List.copyOf(via);
     }
 
     private static Optional<Deployment> deployment(
@@ -174,12 +223,17 @@ public final class UpgradeFileReader {
         return value;
     }
 
-    private static List<Node> nodes(YamlValue list) throws InvalidFileException {
+    private static List<Node> nodes(YamlValue list, Way way) throws InvalidFileException {
         List<Node> nodes = new ArrayList<>();
         for (YamlValue item : list.list("a list of servers, such as: - address: 10.0.0.1:8848")) {
             nodes.add(node(item, nodes));
         }
-        if (nodes.size() < MIN_NODES) {
+        if (way == Way.SINGLE && nodes.size() > 1) {
+            throw list.wrong(
+                    "way: single takes one server. Write the file again with catamaran upgrade"
+                            + " init.");
+        }
+        if (way != Way.SINGLE && nodes.size() < MIN_NODES) {
             throw list.wrong(
                     "a cluster needs three servers to go on while one is replaced. List all of"
                             + " them; for a smaller one, see catamaran plan.");

@@ -101,6 +101,11 @@ record YamlValue(String file, int line, String key, Node node) {
                         || (scalar.isPlain() && scalar.getValue().equals("~")));
     }
 
+    /** Whether it is a list without items, or no value at all. */
+    boolean isEmpty() {
+        return isNull() || (node instanceof SequenceNode sequence && sequence.getValue().isEmpty());
+    }
+
     String text() throws InvalidFileException {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();

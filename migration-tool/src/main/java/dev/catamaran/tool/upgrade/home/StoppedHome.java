@@ -9,6 +9,7 @@ import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -170,6 +172,35 @@ public final class StoppedHome {
                 .formatted(target, String.join("\n", notes));
     }
 
+    /**
+     * Gives an unpacked later release this home's settings and member list, and a copy of its data.
+     */
+    public String forRelease(
+            Path nacos,
+            Member address,
+            StandaloneData.Served served,
+            Map<String, String> environment)
+            throws IOException, Refusal {
+        Path target = nacos.toAbsolutePath().normalize();
+        at(target);
+        if (Files.isSameFile(target, layout.home())) {
+            throw new Refusal(
+                    nacos + " is the old home. Unpack the later release into another folder.");
+        }
+        boolean standalone = DatabaseSettings.read(layout.home(), environment).standalone();
+        if (!standalone && !Files.isRegularFile(layout.clusterConf())) {
+            throw new Refusal(layout.clusterConf() + " is missing. Write the member list into it.");
+        }
+        SuccessorSettings.write(target, layout.home(), address, environment);
+        if (!standalone) {
+            DurableFiles.replace(
+                    target.resolve("conf/cluster.conf"), Files.readAllBytes(layout.clusterConf()));
+        }
+        return new DataCopy(
+                        standalone ? OptionalInt.of(address.port()) : OptionalInt.empty(), served)
+                .toHome(layout.data(), target);
+    }
+
     /** Undoes the hand-over of {@link #forNacos2}, with whatever Nacos 2.x has written since. */
     public String backFromNacos2(Path nacos) throws IOException, Refusal {
         Path data = nacos.toAbsolutePath().normalize().resolve("data");
@@ -240,13 +271,13 @@ public final class StoppedHome {
                 : Optional.empty();
     }
 
-    private static List<Path> children(Path folder) throws IOException {
+    static List<Path> children(Path folder) throws IOException {
         try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
             return files.sorted().toList();
         }
     }
 
-    private static Path unused(Path parent, String prefix) {
+    static Path unused(Path parent, String prefix) {
         int number = 1;
         while (Files.exists(parent.resolve(prefix + number), LinkOption.NOFOLLOW_LINKS)) {
             number++;
@@ -254,7 +285,7 @@ public final class StoppedHome {
         return parent.resolve(prefix + number);
     }
 
-    private static void moveInto(Path folder, List<Path> files) throws IOException {
+    static void moveInto(Path folder, List<Path> files) throws IOException {
         DurableFiles.folder(folder);
         for (Path file : files) {
             Files.move(

@@ -36,7 +36,7 @@ final class HostFindings {
     /**
      * What rules out even copying files to the host.
      *
-     * @param runsNacos1 whether Nacos 1.x answers at its address
+     * @param runsNacos1 whether the Nacos of its home answers at its address
      */
     static List<Finding> ofAccess(Host host, Facts facts, boolean runsNacos1) {
         HostFindings all = new HostFindings(host, facts);
@@ -65,6 +65,19 @@ final class HostFindings {
     static int memberHeapMb(int connections, int nodes, int instances) {
         long connectionsKb = 90L * connections / (nodes - 1);
         return (int) Math.max(connectionsKb / 1024, 256 + 4L * instances / 1024);
+    }
+
+    /** Whether the console of Nacos 3.x could not listen. */
+    static Optional<Finding> ofConsole(Host host, Facts facts) {
+        return facts.is("console-port-taken") && !facts.is("runs-nacos2")
+                ? Optional.of(
+                        new Finding(
+                                host.address(),
+                                "port-in-use",
+                                "the console of Nacos 3.x needs port 8080, where a program listens",
+                                "end that program, or set nacos.console.port in"
+                                        + " conf/application.properties of the old home"))
+                : Optional.empty();
     }
 
     /** Why the driver cannot replace this process, whatever the file says. */

@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,12 +25,14 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks every host, and copies Catamaran and Nacos 2.x there, since the checks of settings,
  * database and ports run on the node. A host that fails is left out of the later checks.
  *
+ * @param via the archives of the releases that a roll passes
  * @param hasLogin whether the operator gave an admin's login
  * @param accepted the settings whose loss the operator accepts
  */
 record HostsCheck(
         List<RemoteHost> nodes,
         Path archive,
+        List<Path> via,
         boolean hasLogin,
         Set<String> accepted,
         Consumer<String> log) {
@@ -37,8 +42,18 @@ record HostsCheck(
 
     CheckResult run(ClusterState cluster, int instances) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        Optional<Finding> badArchive = Nacos2Archive.finding(archive);
-        badArchive.ifPresent(findings::add);
+        boolean staged = nodes.get(0).file().way() == Way.STAGED;
+        Map<String, Path> hops = new LinkedHashMap<>();
+        via.forEach(
+                hop ->
+                        Nacos2Archive.release(hop, false, findings)
+                                .ifPresent(release -> hops.put(release, hop)));
+        Optional<String> target = Nacos2Archive.release(archive, staged, findings);
+        target.ifPresent(hops::remove);
+        List<String> releases =
+                findings.isEmpty()
+                        ? Stream.concat(hops.keySet().stream(), target.stream()).toList()
+                        : List.of();
         Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
         String salt = UUID.randomUUID().toString();
@@ -46,24 +61,40 @@ record HostsCheck(
             String address = node.host().address();
             log.accept("  checking " + address);
             try {
-                Output output = node.ask("facts");
+                Output output =
+                        node.ask(
+                                Stream.concat(Stream.of("facts"), releases.stream())
+                                        .toArray(String[]::new));
                 if (output.exitCode() != 0) {
                     findings.add(unreachable(address, node.host().ssh(), output));
                     continue;
                 }
                 Facts facts = Facts.parse(output.out());
+                NodeState state = cluster.node(address);
                 List<Finding> access =
                         HostFindings.ofAccess(
-                                node.host(), facts, cluster.node(address).runs(Software.NACOS_1));
+                                node.host(),
+                                facts,
+                                staged
+                                        ? state.runs(Software.NACOS_1)
+                                        : state.release().isPresent()
+                                                && !releases.isEmpty()
+                                                && !releases.contains(state.version()));
                 findings.addAll(access);
-                if (access.isEmpty() && badArchive.isEmpty()) {
+                if (access.isEmpty() && !releases.isEmpty()) {
                     node.install(facts, archive, log);
-                    settings.put(
-                            address,
+                    for (Map.Entry<String, Path> hop : hops.entrySet()) {
+                        node.installHop(facts, hop.getKey(), hop.getValue(), log);
+                    }
+                    NodeSettings read =
                             answer(
                                     node.ask("settings", "--salt", salt, "--json"),
-                                    NodeSettings.class));
+                                    NodeSettings.class);
+                    settings.put(address, read);
                     reached.put(node, facts);
+                    if (Boolean.TRUE.equals(read.derby())) {
+                        continue;
+                    }
                     answer(node.ask("schema-check"), SchemaAnswer.class).findings().stream()
                             .filter(NodeSettings.Problem::isObstacle)
                             .forEach(problem -> findings.add(problem.at(address)));
@@ -80,15 +111,22 @@ record HostsCheck(
         }
         int connections =
                 reached.values().stream().mapToInt(facts -> facts.number("connections")).sum();
-        int heapMb = HostFindings.memberHeapMb(connections, nodes.size(), instances);
+        int heapMb = staged ? HostFindings.memberHeapMb(connections, nodes.size(), instances) : 0;
         reached.forEach(
                 (node, facts) ->
                         findings.addAll(
                                 HostFindings.ofCapacity(
                                         node.host(), facts, node.hasCompanion(), heapMb)));
         log.accept("  checking the ports between the nodes");
-        findings.addAll(PortsCheck.run(reached));
-        return CheckResult.of(findings).and(NodeSettings.judge(settings, hasLogin, accepted));
+        findings.addAll(PortsCheck.run(reached, cluster));
+        if (target.filter(release -> release.startsWith("3.")).isPresent()) {
+            reached.forEach(
+                    (node, facts) ->
+                            HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));
+        }
+        return CheckResult.of(findings)
+                .and(NodeSettings.judge(settings, hasLogin, accepted))
+                .and(CheckResult.ofReleases(releases));
     }
 
     static Finding unreachable(String address, String destination, Output output) {

@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -22,8 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
  * Looks at each server's host over ssh, and writes the upgrade file. It changes nothing there.
  *
  * @param login the user for ssh
+ * @param via the archives of the releases that a roll passes
  */
-public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archive) {
+public record HostsInit(
+        String login, Optional<Path> sshConfig, Path nacos2Archive, List<Path> via) {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -36,10 +39,11 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
      * @param earlier what the caller has found wrong already
      * @throws StepFailedException with every reason why there is none
      */
-    public String text(List<Member> members, String contextPath, List<Finding> earlier)
+    public String text(Way way, List<Member> members, String contextPath, List<Finding> earlier)
             throws IOException, StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>(earlier);
-        Nacos2Archive.finding(nacos2Archive).ifPresent(findings::add);
+        Optional<String> target = Nacos2Archive.release(nacos2Archive, way == Way.STAGED, findings);
+        via.forEach(archive -> Nacos2Archive.release(archive, false, findings));
         StringBuilder nodes = new StringBuilder();
         for (Member member : members) {
             String address = member.toString();
@@ -59,14 +63,27 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
                                         + " it"));
             } else {
                 HostFindings.unmanaged(address, facts).ifPresent(findings::add);
-                nodes.append(node(address, destination, facts));
+                nodes.append(
+                        node(
+                                address,
+                                destination,
+                                facts,
+                                way == Way.STAGED ? "2" : target.orElse("")));
             }
         }
         if (!findings.isEmpty()) {
             throw StepFailedException.of("no file was written", findings);
         }
         String text =
-                Ssh.resource("upgrade.yaml")
+                way.adapt(
+                                Ssh.resource("upgrade.yaml"),
+                                via.stream()
+                                        .map(
+                                                archive ->
+                                                        archive.toAbsolutePath()
+                                                                .normalize()
+                                                                .toString())
+                                        .toList())
                         .replace("@COMPANION@", Example.companion(members))
                         .replace("@CONTEXT@", contextPath.isEmpty() ? "/" : contextPath)
                         .replace("@NODES@\n", nodes)
@@ -105,7 +122,8 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
         }
     }
 
-    static String node(String address, String destination, Facts facts) {
+    /** The entry of a node, whose new home ends in this release. */
+    static String node(String address, String destination, Facts facts, String release) {
         String home = facts.text("home");
         String base =
                 facts.is("beside-home")
@@ -139,7 +157,10 @@ public record HostsInit(String login, Optional<Path> sshConfig, Path nacos2Archi
                         quoted(facts.text("unit")),
                         quoted(java),
                         quoted(base + "-upgrade"),
-                        quoted(base + "-2"),
+                        quoted(
+                                (release.equals("2") ? base : base.replaceFirst("-[\\d.]+$", ""))
+                                        + "-"
+                                        + release),
                         heap);
     }
 

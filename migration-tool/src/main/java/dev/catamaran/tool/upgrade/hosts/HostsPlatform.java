@@ -8,10 +8,12 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +46,7 @@ public final class HostsPlatform implements Platform {
     private final Consumer<String> log;
 
     /** The process id that a node has saved means nothing unless this run started the server. */
-    private final Set<String> started = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> started = new ConcurrentHashMap<>();
 
     /**
      * Connects to nobody yet.
@@ -68,7 +70,13 @@ public final class HostsPlatform implements Platform {
     @Override
     public void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
-        Ssh.Call call = at(address).call(List.of(name.key()));
+        run(name, address, Step.of(Step.Kind.PREFLIGHT));
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to()));
         // on standard input, because arguments and files would show the password
         CommandProcess.Input login =
                 name == CommandName.PROVE_NACOS2 && !admin.isNone()
@@ -77,8 +85,16 @@ public final class HostsPlatform implements Platform {
                                         (admin.user() + "\n" + admin.password() + "\n")
                                                 .getBytes(UTF_8))
                         : CommandProcess.Input.NONE;
-        processes.run(name, address, List.of(call.command()), call.followedBy(login));
-        started.add(name.key() + " " + address);
+        boolean takesRecords = name == CommandName.PREPARE_NEW && file.way() == Way.SINGLE;
+        processes.run(
+                name,
+                address,
+                List.of(call.command()),
+                call.followedBy(takesRecords ? processes.carriedRecords() : login));
+        String server = name == CommandName.START_NEW ? "nacos-" + step.to() : SERVERS.get(name);
+        if (server != null) {
+            started.put(name.key() + " " + address, server);
+        }
     }
 
     @Override
@@ -88,6 +104,7 @@ public final class HostsPlatform implements Platform {
         return new HostsCheck(
                         file.addresses().stream().map(this::at).toList(),
                         archive,
+                        file.via().stream().map(processes.directory()::resolve).toList(),
                         !admin.isNone(),
                         accepted,
                         log)
@@ -97,8 +114,8 @@ public final class HostsPlatform implements Platform {
     @Override
     public Optional<String> logIfEnded(CommandName start, String address)
             throws InterruptedException {
-        String server = SERVERS.get(start);
-        if (server == null || !started.contains(start.key() + " " + address)) {
+        String server = started.get(start.key() + " " + address);
+        if (server == null) {
             return Optional.empty();
         }
         try {
@@ -124,6 +141,23 @@ public final class HostsPlatform implements Platform {
         left.add(
                 "On the nodes, %s holds Catamaran, the saved settings with their secrets, and in backup/ a copy of the home; the first node also has the database's dump there."
                         .formatted(each(Hosts.Host::dir)));
+        if (file.way() != Way.STAGED) {
+            left.add(
+                    "The target is unpacked in %s, for the Java in %s. The old release stays in %s, with its data as of its stop."
+                            .formatted(
+                                    each(Hosts.Host::nacos2),
+                                    each(Hosts.Host::java),
+                                    each(Hosts.Host::home)));
+            left.add(
+                    hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))
+                            ? "Each later release has a unit nacos-VERSION. Only the unit of the"
+                                    + " running server is enabled."
+                            : "Without a unit, the new server does not start at boot. Replace any"
+                                    + " boot script with one that exports that JAVA_HOME and the"
+                                    + " variables of conf/catamaran.env, and runs the new"
+                                    + " bin/startup.sh with the same -m.");
+            return left;
+        }
         left.add(
                 "Nacos 2.x is unpacked in %s, for the Java in %s. Nacos 1.x stays in %s."
                         .formatted(

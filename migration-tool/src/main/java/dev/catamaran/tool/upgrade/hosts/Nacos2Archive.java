@@ -10,6 +10,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
@@ -18,32 +20,41 @@ final class Nacos2Archive {
 
     private Nacos2Archive() {}
 
-    static Optional<Finding> finding(Path archive) {
-        return fault(archive)
-                .map(
-                        fault ->
-                                new Finding(
-                                        "",
-                                        "nacos2-archive",
-                                        archive + " " + fault,
-                                        "name nacos-server-VERSION.tar.gz of Nacos 2.3 to 2.5, as"
-                                                + " it was downloaded"));
+    /**
+     * The release in an archive, or else a finding.
+     *
+     * @param staged whether it must be one that can follow a member
+     */
+    static Optional<String> release(Path archive, boolean staged, List<Finding> findings) {
+        String fault = "is not a file";
+        try {
+            if (Files.isRegularFile(archive)) {
+                Optional<MemberVersion> version = version(archive);
+                if (version.filter(one -> !staged || (one.major() == 2 && one.minor() >= 3))
+                        .isPresent()) {
+                    return version.map(MemberVersion::text);
+                }
+                fault =
+                        version.map(one -> "holds Nacos " + one)
+                                .orElse("has no Nacos server as FOLDER/" + ServerJar.PATH);
+            }
+        } catch (IOException e) {
+            fault = "is no whole .tar.gz file";
+        }
+        findings.add(
+                new Finding(
+                        "",
+                        "nacos2-archive",
+                        archive + " " + fault,
+                        "name nacos-server-VERSION.tar.gz%s, as it was downloaded"
+                                .formatted(staged ? " of Nacos 2.3 to 2.5" : "")));
+        return Optional.empty();
     }
 
-    private static Optional<String> fault(Path archive) {
-        if (!Files.isRegularFile(archive)) {
-            return Optional.of("is not a file");
-        }
-        try {
-            Optional<MemberVersion> version = version(archive);
-            if (version.isEmpty()) {
-                return Optional.of("has no Nacos server as FOLDER/" + ServerJar.PATH);
-            }
-            return version.filter(one -> one.major() != 2 || one.minor() < 3)
-                    .map(one -> "holds Nacos " + one);
-        } catch (IOException e) {
-            return Optional.of("is no whole .tar.gz file");
-        }
+    static Optional<Finding> finding(Path archive) {
+        List<Finding> findings = new ArrayList<>();
+        release(archive, true, findings);
+        return findings.stream().findFirst();
     }
 
     /** Reads to the end, where the checksum shows a download that was cut off. */

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code upgrade settings} reported on one node, and the judgement of all nodes together.
@@ -25,7 +26,8 @@ record NodeSettings(
         List<Setting> settings,
         List<NodeSettings.Problem> findings,
         Map<String, String> digests,
-        List<String> notes) {
+        List<String> notes,
+        @Nullable Boolean derby) {
 
     /** A finding as the verbs on a node print it. */
     record Problem(String check, String evidence, String remedy) {
@@ -95,7 +97,8 @@ record NodeSettings(
         if (!nodes.isEmpty()) {
             all.add(0, logins ? "Logins are on, and stay on." : "Logins are off, and stay off.");
         }
-        return new CheckResult(findings, all);
+        boolean derby = nodes.values().stream().anyMatch(node -> Boolean.TRUE.equals(node.derby));
+        return new CheckResult(findings, all, List.of(), List.of(), derby);
     }
 
     private static List<Finding> difference(

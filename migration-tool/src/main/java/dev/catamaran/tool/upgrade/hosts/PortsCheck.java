@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,7 +24,8 @@ final class PortsCheck {
 
     private PortsCheck() {}
 
-    static List<Finding> run(Map<RemoteHost, Facts> nodes) throws InterruptedException {
+    static List<Finding> run(Map<RemoteHost, Facts> nodes, ClusterState cluster)
+            throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
         Map<RemoteHost, Process> running = new LinkedHashMap<>();
         try {
@@ -40,6 +42,7 @@ final class PortsCheck {
                         judge(
                                 node.getKey(),
                                 node.getValue(),
+                                cluster,
                                 read(requireNonNull(running.get(node.getKey())))));
             }
         } catch (IOException e) {
@@ -95,10 +98,11 @@ final class PortsCheck {
         }
     }
 
-    private static List<Finding> judge(RemoteHost node, Facts facts, Answer answer) {
+    private static List<Finding> judge(
+            RemoteHost node, Facts facts, ClusterState cluster, Answer answer) {
         String address = node.host().address();
         List<Integer> needed = new ArrayList<>();
-        if (!facts.text("pid").isEmpty()) {
+        if (!facts.text("pid").isEmpty() && !cluster.node(address).runsAtLeast("2.0.0")) {
             needed.addAll(List.of(port(address) + 1000, port(address) + 1001));
         }
         String companion = node.file().companion().map(Node::address).orElse(address);
@@ -112,7 +116,7 @@ final class PortsCheck {
                     new Finding(
                             address,
                             "port-in-use",
-                            "the member%s needs %s, where a program listens"
+                            "the next server%s needs %s, where a program listens"
                                     .formatted(
                                             node.hasCompanion()
                                                     ? " or the companion " + companion

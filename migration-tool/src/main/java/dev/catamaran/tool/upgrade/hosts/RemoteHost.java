@@ -4,6 +4,7 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import java.io.IOException;
@@ -33,6 +34,7 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
         variables.put("dir", host.dir());
         variables.put("nacos2", host.nacos2());
         variables.put("heap", Integer.toString(host.heapMb()));
+        variables.put("mode", file.way() == Way.SINGLE ? "standalone" : "cluster");
         variables.put("suffix", sharesHost ? "-" + port : "");
         return ssh.call(host.ssh(), variables, action);
     }
@@ -63,12 +65,25 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
                 && !companionRuns) {
             copy("catamaran", stamp, catamaran::writeTar, log);
         }
-        stamp = new Bundle(new TreeMap<>(Map.of("", nacos2Archive))).stamp();
+        stamp = stamp(nacos2Archive);
         if (!stamp.equals(facts.text("stamp-nacos2"))
                 && !facts.is("nacos2-data")
                 && !companionRuns) {
             copy("nacos2", stamp, out -> Files.copy(nacos2Archive, out), log);
         }
+    }
+
+    /** The same for a release that a roll passes. */
+    void installHop(Facts facts, String release, Path archive, Consumer<String> log)
+            throws IOException, InterruptedException {
+        String stamp = stamp(archive);
+        if (!stamp.equals(facts.text("stamp-" + release)) && !facts.is("data-" + release)) {
+            copy("nacos-" + release, stamp, out -> Files.copy(archive, out), log);
+        }
+    }
+
+    private static String stamp(Path archive) throws IOException {
+        return new Bundle(new TreeMap<>(Map.of("", archive))).stamp();
     }
 
     private void copy(String what, String stamp, CommandProcess.Input archive, Consumer<String> log)

@@ -70,7 +70,12 @@ record DriverJob(PodTemplates templates) {
                 Kind.SECRET,
                 "",
                 "create patch delete",
-                List.of(names.servers(), names.nacos2(), names.companion(), names.trial()));
+                List.of(
+                        names.servers(),
+                        names.nacos2(),
+                        names.settingsOf(templates.target().nacos2Image()),
+                        names.companion(),
+                        names.trial()));
         allow(rules, Kind.STATEFUL_SET, "", own, List.of(names.companion()));
         allow(rules, Kind.SERVICE, "", own, List.of(names.companion()));
         allow(rules, Kind.DISRUPTION_BUDGET, "", own, List.of(name()));

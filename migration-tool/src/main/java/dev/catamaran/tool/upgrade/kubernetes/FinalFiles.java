@@ -36,11 +36,11 @@ final class FinalFiles {
                         .collect(
                                 Collectors.joining(
                                         "---\n",
-                                        "# Nacos 2.x as it runs now. It needs the Secret of "
+                                        "# Nacos as it runs now. It needs the Secret of "
                                                 + SECRET
                                                 + ".\n",
                                         "")));
-        files.put(SECRET, "# The variables of Nacos 2.x, with its secrets.\n" + yaml(placed));
+        files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + yaml(placed));
         if (isOfHelm(statefulSet)) {
             // charts join repository and tag with a colon, which also suits NAME@sha256:DIGEST
             int colon = image.lastIndexOf(':');

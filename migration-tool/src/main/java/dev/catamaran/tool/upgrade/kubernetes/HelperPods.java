@@ -5,8 +5,11 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.node.TrialStart;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -77,7 +80,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
                         return TrialStart.isReady(address) ? "" : "it does not answer";
                     });
             TrialStart.exercise(
-                    address, settings.report().logins() ? admin : Credentials.NONE, node);
+                    address, settings.trialHasLogins() ? admin : Credentials.NONE, node);
         } catch (IOException e) {
             throw new IOException(
                     "Nacos 2.x with this node's settings: %s. Its log:\n%s"
@@ -99,16 +102,21 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     /**
-     * Has a node pull both images, so that no replacement waits for that.
+     * Has a node pull Catamaran's image and these, so that no replacement waits for that.
      *
-     * @return the version in the image of Nacos 2.x; empty unless asked for
+     * @return the release in each; none unless asked for
      */
-    String pullImages(String node, boolean readVersion) throws IOException, InterruptedException {
+    ReleaseImages pullImages(String node, List<String> images, boolean readVersions)
+            throws IOException, InterruptedException {
         String name = templates.names().probe();
+        Map<String, String> releases = new LinkedHashMap<>();
         try {
-            create(name, templates.probe(node));
+            create(name, templates.probe(node, images));
             waiter.forPod(name, Pod::isRunning);
-            return readVersion ? api.shell(name, "nacos2").nacos2Version() : "";
+            for (int i = 0; readVersions && i < images.size(); i++) {
+                releases.put(images.get(i), api.shell(name, "nacos-" + i).nacosVersion());
+            }
+            return new ReleaseImages(releases);
         } finally {
             remove(name);
         }

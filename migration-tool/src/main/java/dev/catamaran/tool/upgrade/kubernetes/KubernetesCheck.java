@@ -4,17 +4,22 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.SchemaFindings;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -45,8 +50,8 @@ final class KubernetesCheck {
         this.log = log;
     }
 
-    /** Checks everything; the pods of these nodes run Nacos 1.x. */
-    CheckResult run(List<String> onNacos1, boolean hasLogin, Set<String> accepted)
+    /** Checks everything. */
+    CheckResult run(ClusterState cluster, boolean hasLogin, Set<String> accepted)
             throws IOException, InterruptedException {
         Workload workload = new Workload(operatorsStatefulSet(), target.container());
         findings.addAll(WorkloadFindings.of(workload, target, api, accepted));
@@ -55,13 +60,22 @@ final class KubernetesCheck {
         }
         PodTemplates templates = new PodTemplates(workload, target, file.addresses());
         Waiter waiter = new Waiter(api, file.times().start());
-        companion(templates);
-        for (String address : onNacos1) {
+        boolean staged = file.way() == Way.STAGED;
+        if (staged) {
+            companion(templates);
+        }
+        List<String> old =
+                staged ? cluster.running(Software.NACOS_1) : ofOperatorsTemplate(workload);
+        for (String address : old) {
             log.accept("  checking " + address);
             node(address);
         }
-        String version = images(new HelperPods(api, waiter, templates));
-        if (!workload.keepsData()) {
+        Optional<ReleaseImages> images = images(new HelperPods(api, waiter, templates));
+        if (!workload.keepsData() && file.way() == Way.ROLLING) {
+            notes.add(
+                    "No claim keeps the servers' data, so each new pod takes the records from the"
+                            + " leader.");
+        } else if (!workload.keepsData() && staged) {
             notes.add(
                     "No claim keeps the servers' data. The driver carries it from pod to pod, and"
                             + " Nacos 2.x gets an emptyDir: as before, the records are lost if all"
@@ -75,22 +89,62 @@ final class KubernetesCheck {
         if (sound) {
             changes(new StatefulSetControl(api, waiter, templates));
         }
-        if (sound && findings.isEmpty()) {
+        // nor may a reading of servers that the driver has put there
+        boolean ahead =
+                images.filter(
+                                read ->
+                                        old.stream()
+                                                .allMatch(
+                                                        address ->
+                                                                cluster.node(address)
+                                                                        .runsBefore(read.target())))
+                        .isPresent();
+        CheckResult judged = ContainerSettings.judge(settings, hasLogin, accepted);
+        if (sound && ahead && findings.isEmpty()) {
+            ReleaseImages releases = images.orElseThrow();
+            String version = releases.schemaVersion();
+            workspace.save(releases);
             workspace.saveStatefulSet(workload.statefulSet());
             workspace.saveNacos2Version(version);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
-                workspace.save(Kubernetes.pod(node.getKey()), node.getValue());
+                workspace.save(
+                        Kubernetes.pod(node.getKey()),
+                        node.getValue().forRelease(releases.target()));
             }
-            database(onNacos1.get(0), version);
+            if (!judged.embedded()) {
+                database(old.get(0), version);
+            }
         }
         return new CheckResult(findings, notes)
-                .and(ContainerSettings.judge(settings, hasLogin, accepted));
+                .and(judged)
+                .and(CheckResult.ofReleases(images.map(ReleaseImages::versions).orElse(List.of())));
+    }
+
+    private List<String> ofOperatorsTemplate(Workload workload)
+            throws IOException, InterruptedException {
+        List<String> addresses = new ArrayList<>();
+        for (String address : file.addresses()) {
+            Optional<Pod> pod = api.find(Kind.POD, Kubernetes.pod(address)).map(Pod::new);
+            pod.map(Pod::node).filter(machine -> !machine.isEmpty()).ifPresent(machines::add);
+            if (pod.map(one -> one.digest().equals(PodTemplates.digest(workload.template())))
+                    .orElse(true)) {
+                addresses.add(address);
+            }
+        }
+        return addresses;
     }
 
     /** The StatefulSet without what an earlier run has changed in it. */
     private JsonNode operatorsStatefulSet() throws IOException, InterruptedException {
         ObjectNode live = (ObjectNode) api.get(Kind.STATEFUL_SET, target.statefulSet());
-        if (!PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
+        // without the budget, the template is what an earlier upgrade has left
+        boolean begun =
+                file.way() == Way.STAGED
+                        || api.find(
+                                        Kind.DISRUPTION_BUDGET,
+                                        new ObjectNames(target.statefulSet()).upgrade())
+                                .isPresent();
+        if (begun && !PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
             return workspace.statefulSet();
         }
         // a rollback leaves OnDelete, and pods that are not of the current revision
@@ -159,23 +213,28 @@ final class KubernetesCheck {
         }
     }
 
-    /** Returns the version of Nacos 2.x. */
-    private String images(HelperPods helpers) throws InterruptedException {
-        String version = "";
+    /** Returns the releases, if the images can be used. */
+    private Optional<ReleaseImages> images(HelperPods helpers) throws InterruptedException {
+        List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
+        Optional<ReleaseImages> releases = Optional.empty();
         for (String machine : machines) {
             log.accept("  pulling the images to " + machine);
             try {
-                version += helpers.pullImages(machine, version.isEmpty());
+                ReleaseImages read = helpers.pullImages(machine, images, releases.isEmpty());
+                if (releases.isEmpty()) {
+                    ReleaseImages.require(read.target(), file.way());
+                    releases = Optional.of(read);
+                }
             } catch (IOException e) {
                 add(
                         "",
                         "image",
                         "%s cannot be used on %s: %s"
-                                .formatted(target.nacos2Image(), machine, e.getMessage()),
-                        "name an image of Nacos 2.3 to 2.5 that the servers' pods can pull");
+                                .formatted(String.join(" or ", images), machine, e.getMessage()),
+                        ReleaseImages.remedy(file.way()) + " that the servers' pods can pull");
             }
         }
-        return version;
+        return releases;
     }
 
     /** Has the API server judge every change to the operator's objects, without making it. */
@@ -190,7 +249,11 @@ final class KubernetesCheck {
                     "replace the pods that predate a change of their settings, one at a time");
         }
         try {
-            set.tryTemplate(templates.transitional(Map.of("any", first), "any").template());
+            set.tryTemplate(
+                    (file.way() == Way.STAGED
+                                    ? templates.transitional(Map.of("any", first), "any")
+                                    : templates.idle())
+                            .template());
             set.tryTemplate(templates.nacos2(first).template());
         } catch (IOException e) {
             add(

@@ -2,12 +2,14 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,7 +20,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads a running StatefulSet through kubectl, and writes its upgrade file. */
 public record KubernetesInit(
-        String statefulSet, Optional<String> namespace, String image, String nacos2Image)
+        String statefulSet,
+        Optional<String> namespace,
+        String image,
+        String nacos2Image,
+        List<String> via)
         implements NewFile.Source {
 
     @Override
@@ -51,7 +57,8 @@ public record KubernetesInit(
     private Optional<NewFile> read(Kubectl kubectl, List<Finding> findings)
             throws IOException, InterruptedException, InvalidFileException {
         JsonNode set = kubectl.get(Kind.STATEFUL_SET, statefulSet);
-        if (!PodTemplates.digest(set.at("/spec/template")).isEmpty()) {
+        if (kubectl.find(Kind.DISRUPTION_BUDGET, new ObjectNames(statefulSet).upgrade())
+                .isPresent()) {
             findings.add(
                     new Finding(
                             "",
@@ -77,15 +84,28 @@ public record KubernetesInit(
         if (findings.stream().anyMatch(finding -> finding.check().equals("no-cluster"))) {
             return Optional.empty();
         }
-        String listed =
-                kubectl.run(
-                        "exec",
-                        statefulSet + "-0",
-                        "--container=" + workload.container(),
-                        "--",
-                        "cat",
-                        HOME + "/conf/cluster.conf");
-        List<String> nodes = nodes(workload, listed, findings);
+        String port = workload.variable("NACOS_APPLICATION_PORT");
+        List<String> nodes =
+                workload.isSingleServer()
+                        ? List.of(
+                                "%s-0.%s:%s"
+                                        .formatted(
+                                                statefulSet,
+                                                kubectl.namespace(),
+                                                port.isEmpty() ? "8848" : port))
+                        : nodes(
+                                workload,
+                                inFirstPod(kubectl, workload, "cat " + HOME + "/conf/cluster.conf"),
+                                findings);
+        // the jar names its parts in plain text
+        String part =
+                inFirstPod(
+                        kubectl,
+                        workload,
+                        "grep -ao 'lib/nacos-core-[0-9][.]' %s/%s | head -n 1"
+                                .formatted(HOME, ServerJar.PATH));
+        Way way = Way.of(nodes.size(), part.strip().replace("lib/nacos-core-", ""));
+        Finding.ofVia(way, via).ifPresent(findings::add);
         if (!findings.isEmpty()) {
             return Optional.empty();
         }
@@ -105,8 +125,21 @@ public record KubernetesInit(
                                 new ObjectNames(statefulSet).companion(),
                                 new PodTemplates(workload, target, nodes).port(),
                                 Json.of(contextPath.isEmpty() ? "/nacos" : contextPath));
+        text = way.adapt(text, via);
         UpgradeFileReader.parse("the new file", text);
         return Optional.of(new NewFile(text, nodes));
+    }
+
+    private String inFirstPod(Kubectl kubectl, Workload workload, String script)
+            throws IOException, InterruptedException {
+        return kubectl.run(
+                "exec",
+                statefulSet + "-0",
+                "--container=" + workload.container(),
+                "--",
+                "sh",
+                "-c",
+                script);
     }
 
     /** The container with variables of the Nacos image; else the first. */

@@ -3,20 +3,25 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
-import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +33,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** The platform {@code kubernetes}, inside the driver's pod. Every command can be repeated. */
 public final class KubernetesPlatform implements Platform {
@@ -47,7 +51,9 @@ public final class KubernetesPlatform implements Platform {
     private final Set<String> started = ConcurrentHashMap.newKeySet();
 
     private boolean proved;
+    private @Nullable ApiClient client;
     private @Nullable Parts parts;
+    private @Nullable PodSwap swap;
 
     /** What follows from the saved reading, which exists only after a check. */
     private record Parts(
@@ -75,11 +81,61 @@ public final class KubernetesPlatform implements Platform {
         this.processes = processes;
         this.admin = admin;
         this.log = log;
+        if (file.way() == Way.SINGLE) {
+            // a single server often has no Service that names its pod
+            HostNames.askFirst(this::podAddress);
+        }
+    }
+
+    private Optional<InetAddress> podAddress(String host) throws UnknownHostException {
+        String address = file.addresses().get(0);
+        if (!address.startsWith(host + ":")) {
+            return Optional.empty();
+        }
+        try {
+            Optional<Pod> pod =
+                    api().find(Kind.POD, Kubernetes.pod(address))
+                            .map(Pod::new)
+                            .filter(one -> !one.ip().isEmpty());
+            return Optional.of(
+                    InetAddress.getByName(
+                            pod.orElseThrow(() -> new IOException("the pod has no address")).ip()));
+        } catch (IOException e) {
+            throw new UnknownHostException(e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnknownHostException(host);
+        }
+    }
+
+    private synchronized ApiClient api() throws IOException {
+        if (client == null) {
+            client = ApiClient.inPod(target.namespace());
+        }
+        return client;
+    }
+
+    private PodSwap swap(Parts with) throws IOException, InterruptedException {
+        if (swap == null) {
+            List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
+            Optional<ReleaseImages> saved = workspace.releases(images);
+            swap =
+                    new PodSwap(
+                            with.set(),
+                            with.pods(),
+                            with.settings(),
+                            saved.isPresent()
+                                    ? saved.get()
+                                    : with.helpers()
+                                            .pullImages(
+                                                    with.pods().all().get(0).node(), images, true));
+        }
+        return swap;
     }
 
     private synchronized Parts parts() throws IOException {
         if (parts == null) {
-            ApiClient api = ApiClient.inPod(target.namespace());
+            ApiClient api = api();
             Waiter waiter = new Waiter(api, file.times().start());
             Workload workload = new Workload(workspace.statefulSet(), target.container());
             PodTemplates templates = new PodTemplates(workload, target, file.addresses());
@@ -113,8 +169,8 @@ public final class KubernetesPlatform implements Platform {
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
             throws InterruptedException {
         try {
-            return new KubernetesCheck(ApiClient.inPod(target.namespace()), workspace, file, log)
-                    .run(cluster.running(Software.NACOS_1), !admin.isNone(), accepted);
+            return new KubernetesCheck(api(), workspace, file, log)
+                    .run(cluster, !admin.isNone(), accepted);
         } catch (IOException e) {
             return CheckResult.of(
                     List.of(
@@ -129,8 +185,17 @@ public final class KubernetesPlatform implements Platform {
     @Override
     public void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
+        run(name, address, Step.of(Step.Kind.PREFLIGHT));
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
         try {
             switch (name) {
+                case STOP_OLD, PREPARE_NEW, START_NEW, STOP_NEW, RETURN_DERBY, START_OLD ->
+                        swap(parts()).run(name, address, step, file.way(), processes.carriedFile());
+                case HAND_BACK -> handBack(parts(), swap(parts()));
                 case START_COMPANION -> parts().helpers().startCompanion(parts().settings());
                 case STOP_COMPANION -> finish(parts());
                 default -> run(parts(), name, address, Kubernetes.pod(address));
@@ -162,7 +227,13 @@ public final class KubernetesPlatform implements Platform {
                     proved = true;
                 }
             }
-            case BACKUP_RUNNING -> pods.prepareStop(pod);
+            case BACKUP_RUNNING -> {
+                if (file.way() == Way.STAGED) {
+                    pods.prepareStop(pod);
+                } else {
+                    with.data().backUp(pod);
+                }
+            }
             case STOP_NACOS1, STOP_NACOS2 -> pods.stop(pod, true);
             case STOP_CATAMARAN -> pods.stopMember(pod);
             case PREPARE_CATAMARAN -> {
@@ -215,28 +286,50 @@ public final class KubernetesPlatform implements Platform {
         with.data().saveStopped(pod);
     }
 
-    /** The last command of an upgrade and of a rollback. */
+    /** The last command of a staged upgrade and of its rollback. */
     private void finish(Parts with) throws IOException, InterruptedException {
-        List<Pod> pods = with.pods().all();
-        boolean upgraded = pods.stream().anyMatch(Pod::isNacos2);
-        with.set()
-                .release(upgraded ? Optional.of(with.nacos2().template()) : Optional.empty(), pods);
+        boolean upgraded = with.pods().all().stream().anyMatch(Pod::isNacos2);
+        release(
+                with,
+                Optional.of(with.nacos2()).filter(template -> upgraded),
+                with.set().templates().names().nacos2(),
+                target.nacos2Image());
+        with.helpers().stopCompanion();
+    }
+
+    /** The same for the other ways, whose rollback may end at a release on the way. */
+    private void handBack(Parts with, PodSwap swaps) throws IOException, InterruptedException {
+        Pod pod = with.pods().all().get(0);
+        String image = pod.image(target.container());
+        release(
+                with,
+                swaps.releaseOf(pod)
+                        .map(
+                                release ->
+                                        with.set()
+                                                .templates()
+                                                .release(with.settings(), image, release)),
+                swaps.secretName(),
+                image);
+    }
+
+    /** The template is the one that all pods run; empty for the operator's. */
+    private void release(
+            Parts with, Optional<PodTemplates.WithSecret> template, String secretName, String image)
+            throws IOException, InterruptedException {
+        with.set().release(template.map(PodTemplates.WithSecret::template), with.pods().all());
         with.pods().signalPeerFinders("CONT");
-        if (upgraded) {
-            ApiClient api = with.set().api();
-            JsonNode secret =
-                    Json.secret(with.set().templates().names().nacos2(), with.nacos2().secret());
+        if (template.isPresent()) {
             Map<String, String> files =
                     FinalFiles.of(
-                            api.get(Kind.STATEFUL_SET, target.statefulSet()),
-                            with.workload().ownServices(api.list(Kind.SERVICE)),
-                            secret,
-                            target.nacos2Image());
+                            api().get(Kind.STATEFUL_SET, target.statefulSet()),
+                            with.workload().ownServices(api().list(Kind.SERVICE)),
+                            Json.secret(secretName, template.get().secret()),
+                            image);
             for (Map.Entry<String, String> one : files.entrySet()) {
                 workspace.writeFinal(one.getKey(), one.getValue());
             }
         }
-        with.helpers().stopCompanion();
     }
 
     @Override
@@ -310,7 +403,7 @@ public final class KubernetesPlatform implements Platform {
 
     private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
         if (upgraded) {
-            return "Use %s/%s/%s from now on: the old %s would start Nacos 1.x again."
+            return "Use %s/%s/%s from now on: the old %s would start the old release again."
                     .formatted(
                             target.dir(),
                             Workspace.FINAL,
@@ -321,9 +414,9 @@ public final class KubernetesPlatform implements Platform {
                                     ? "values"
                                     : "manifest");
         }
-        JsonNode set = with.set().api().get(Kind.STATEFUL_SET, target.statefulSet());
-        if (!PodTemplates.digest(set.at("/spec/template")).isEmpty()) {
-            return "The StatefulSet has the driver's template, and a disruption budget blocks"
+        if (api().find(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())
+                .isPresent()) {
+            return "The driver controls the StatefulSet, and a disruption budget blocks"
                     + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
         }
         return with.pods().all().stream().anyMatch(Pod::isTransitional)

@@ -21,6 +21,11 @@ record ObjectNames(String statefulSet) {
         return statefulSet + "-nacos2";
     }
 
+    /** The same outside the staged way, where the old pods may use that of an earlier upgrade. */
+    String settingsOf(String targetImage) {
+        return "%s-nacos-%08x".formatted(statefulSet, targetImage.hashCode());
+    }
+
     String companion() {
         return statefulSet + "-companion";
     }

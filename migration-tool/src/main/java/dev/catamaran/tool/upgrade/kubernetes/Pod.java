@@ -116,4 +116,8 @@ record Pod(JsonNode json) {
                         .collect(Collectors.joining("; "));
         return said.isEmpty() ? "it is " + Json.text(json, "/status/phase") : said;
     }
+
+    String image(String container) {
+        return Json.text(Json.named(json.at("/spec/containers"), container), "/image");
+    }
 }

@@ -362,7 +362,7 @@ final class PodControl {
             return;
         }
         for (Pod pod : all()) {
-            if (pod.isOriginal() && pod.isRunning()) {
+            if (!pod.isTransitional() && pod.isRunning()) {
                 api.shell(pod.name(), nacos()).text(SIGNAL.formatted("peer-finder", signal));
             }
         }

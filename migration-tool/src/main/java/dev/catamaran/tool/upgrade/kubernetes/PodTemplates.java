@@ -123,8 +123,40 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     /** The template that stays. */
     WithSecret nacos2(ContainerSettings settings) {
+        return nacos(settings, target.nacos2Image(), names().nacos2());
+    }
+
+    /** The template of a release that follows another Nacos directly. */
+    WithSecret release(ContainerSettings settings, String image, String release) {
+        WithSecret next = nacos(settings, image, names().settingsOf(target.nacos2Image()));
+        if (!release.startsWith("3.")) {
+            return next;
+        }
+        for (String probe : PROBES) {
+            if (nacos(next.template()).at("/" + probe + "/httpGet") instanceof ObjectNode call) {
+                // these routes have moved to the console's port
+                call.put(
+                        "path",
+                        Json.text(call, "/path")
+                                .replace("/v1/console/health/", "/v3/admin/core/state/"));
+            }
+        }
+        return stamped(next.template(), next.secret());
+    }
+
+    /** A pod in which no server runs, and Catamaran can work on the claim. It is never ready. */
+    WithSecret idle() {
         ObjectNode template = base();
-        ObjectNode nacos = nacos(template).put("image", target.nacos2Image());
+        ObjectNode nacos = nacos(template).put("image", target.image());
+        nacos.remove(PROBES).remove("lifecycle");
+        nacos.set("command", Json.of(List.of("sleep", "86400")));
+        nacos.set("readinessProbe", portProbe());
+        return stamped(template, Map.of());
+    }
+
+    private WithSecret nacos(ContainerSettings settings, String image, String secretName) {
+        ObjectNode template = base();
+        ObjectNode nacos = nacos(template).put("image", image);
         if (!nacos.has("readinessProbe")) {
             nacos.set("readinessProbe", portProbe());
         }
@@ -144,7 +176,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                                 + " "
                                 + SHORT_DNS_CACHE)
                         .strip());
-        return stamped(template, overlay(nacos, names().nacos2(), variables, settings));
+        return stamped(template, overlay(nacos, secretName, variables, settings));
     }
 
     /**
@@ -181,12 +213,12 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         return stamped(template, secret);
     }
 
-    /** A pod that pulls both images to a node, and waits. */
-    ObjectNode probe(String node) {
+    /** A pod that pulls the images to a node, and waits. Their containers are nacos-0 and so on. */
+    ObjectNode probe(String node, List<String> nacosImages) {
         ObjectNode template = helperPod(names().probe());
         template.withObject("/spec").put("nodeName", node).put("restartPolicy", "Never");
-        Map<String, String> images =
-                new TreeMap<>(Map.of(MEMBER, target.image(), "nacos2", target.nacos2Image()));
+        Map<String, String> images = new TreeMap<>(Map.of(MEMBER, target.image()));
+        nacosImages.forEach(image -> images.put("nacos-" + nacosImages.indexOf(image), image));
         images.forEach(
                 (name, image) ->
                         template.withArray("/spec/containers")

@@ -136,4 +136,8 @@ record Workload(JsonNode statefulSet, String container) {
     static JsonNode add(String path, Object value) {
         return Json.of(Map.of("op", "add", "path", path, "value", value));
     }
+
+    boolean isSingleServer() {
+        return replicas() == 1 && variable("MODE").equals("standalone");
+    }
 }

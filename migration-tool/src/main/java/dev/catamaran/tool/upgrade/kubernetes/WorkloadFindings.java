@@ -78,7 +78,7 @@ final class WorkloadFindings {
                         mark ->
                                 add(
                                         "gitops",
-                                        "a GitOps controller manages the StatefulSet (%s), and a sync would restore Nacos 1.x"
+                                        "a GitOps controller manages the StatefulSet (%s), and a sync would restore the old release"
                                                 .formatted(mark),
                                         "suspend its sync until the final manifest is in Git, and"
                                                 + " say so with --accept gitops"));
@@ -112,13 +112,24 @@ final class WorkloadFindings {
 
     private void shape() {
         JsonNode set = workload.statefulSet();
-        if (workload.replicas() < 3 || workload.variable("MODE").equals("standalone")) {
+        if (workload.isSingleServer()) {
+            if (!workload.keepsData()) {
+                add(
+                        "no-claim",
+                        "no claim keeps %s, so a new pod would have none of this server's data"
+                                .formatted(Workload.DATA),
+                        "start a server with a claim, and carry everything to it with catamaran"
+                                + " migrate --include all");
+            }
+        } else if (workload.replicas() < 3 || workload.variable("MODE").equals("standalone")) {
             add(
                     "no-cluster",
-                    "the StatefulSet is no cluster of three or more",
+                    "the StatefulSet is neither one standalone server nor a cluster of three or"
+                            + " more",
                     "see catamaran plan");
         }
-        if (workload.variable("EMBEDDED_STORAGE").equals("embedded")) {
+        if (!workload.isSingleServer()
+                && workload.variable("EMBEDDED_STORAGE").equals("embedded")) {
             add(
                     "embedded-storage",
                     "the servers keep their configuration in embedded storage",

@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.companion.PrivateFile;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** The driver's claim: what was read before the first stop, the backups, and the final files. */
@@ -21,6 +26,7 @@ record Workspace(Path root) {
     static final String FINAL = "final";
 
     private static final String STATEFUL_SET = "statefulset.json";
+    private static final String RELEASES = "releases.json";
     private static final String NACOS2_VERSION = "nacos2-version";
 
     void saveStatefulSet(JsonNode set) throws IOException {
@@ -41,6 +47,21 @@ record Workspace(Path root) {
 
     String nacos2Version() throws IOException {
         return read(NACOS2_VERSION);
+    }
+
+    void save(ReleaseImages images) throws IOException {
+        write(saved(RELEASES), Json.of(images.releases()).toString());
+    }
+
+    /** The releases that the check has read, if it has read these very images. */
+    Optional<ReleaseImages> releases(List<String> images) throws IOException {
+        JsonNode saved = Json.parse(read(RELEASES));
+        Map<String, String> releases = new LinkedHashMap<>();
+        images.stream()
+                .filter(saved::has)
+                .forEach(image -> releases.put(image, saved.path(image).asString()));
+        return Optional.of(new ReleaseImages(releases))
+                .filter(all -> releases.size() == images.size());
     }
 
     void save(String pod, ContainerSettings settings) throws IOException {

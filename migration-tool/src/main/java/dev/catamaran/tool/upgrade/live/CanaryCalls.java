@@ -5,14 +5,15 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.upgrade.Canary;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The v1 calls for one canary at one server, which every version takes. */
-record CanaryCalls(LiveServer server, Canary canary) {
+/** The calls for one canary at one server. */
+record CanaryCalls(LiveServer server, ServerKind kind, Canary canary) {
 
     private static final String VALUE = "value";
 
@@ -70,10 +71,10 @@ record CanaryCalls(LiveServer server, Canary canary) {
     }
 
     private Instances instances() {
-        return new Instances(server::once);
+        return new Instances(server::once, kind);
     }
 
     private ServedConfig config() {
-        return new ServedConfig(Canary.GROUP, canary.name());
+        return new ServedConfig(Canary.GROUP, canary.name(), kind);
     }
 }

@@ -93,7 +93,14 @@ final class ClusterSampler implements AutoCloseable {
         List<Future<Map<String, String>>> members = new ArrayList<>();
         for (String address : nodes) {
             NodeReader node = readers.computeIfAbsent(address, connect);
-            lists.add(threads.submit(() -> InventoryReader.ephemeral(node.server(), services)));
+            lists.add(
+                    threads.submit(
+                            () -> {
+                                // the server may have been replaced by one with another API
+                                node.identify();
+                                return InventoryReader.ephemeral(
+                                        node.server(), node.kind(), services);
+                            }));
             members.add(threads.submit(node::members));
         }
         for (Canary canary : canaries) {
@@ -105,7 +112,8 @@ final class ClusterSampler implements AutoCloseable {
                                     ? earlier
                                     : threads.submit(
                                             () -> {
-                                                new CanaryCalls(node.server(), canary).write(value);
+                                                new CanaryCalls(node.server(), node.kind(), canary)
+                                                        .write(value);
                                                 return value;
                                             }));
         }

@@ -79,6 +79,15 @@ public record CommandProcess(Path directory, Path folder, Duration limit) {
         }
     }
 
+    /** The records that the current step has saved from a running server, as an export. */
+    public Input carriedRecords() {
+        return out -> Files.copy(carriedFile(), out);
+    }
+
+    public Path carriedFile() {
+        return folder.resolve(JournalStore.CARRIED);
+    }
+
     private Path records() {
         return folder.resolve("leader-records");
     }

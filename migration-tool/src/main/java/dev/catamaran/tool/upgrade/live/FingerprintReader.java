@@ -7,6 +7,7 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
@@ -18,7 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Probes how one server treats its clients. It leaves only a config canary behind. */
-record FingerprintReader(LiveServer anonymous, LiveServer server) {
+record FingerprintReader(LiveServer anonymous, LiveServer server, ServerKind kind) {
 
     /** The switches that decide what clients see, and that every version shows. */
     private static final List<String> SWITCHES =
@@ -39,11 +40,16 @@ record FingerprintReader(LiveServer anonymous, LiveServer server) {
 
     Fingerprint read(boolean withConfigs) throws IOException, InterruptedException {
         Map<String, String> probes = new TreeMap<>();
-        Map<String, String> switches = new ServerApi(server::once).switches();
+        Map<String, String> switches = new ServerApi(server::once, kind).switches();
+        // Nacos 2.1 without its 1.x store shows the defaults, whatever the switches are
+        if ("false".equals(switches.get("doubleWriteEnabled"))
+                && new ServerApi(anonymous::probe).state().version().startsWith("2.1.")) {
+            switches.clear();
+        }
         switches.keySet().retainAll(SWITCHES);
         switches.forEach((name, value) -> probes.put(Fingerprint.SWITCH + name, value));
         probes.put("metrics-route", outcome(new ServerApi(anonymous::probe).prometheus()));
-        Instances calls = new Instances(server::once);
+        Instances calls = new Instances(server::once, kind);
         InstanceRecord plain = instance(Map.of());
         InstanceRecord large = instance(Map.of("k", "v".repeat(METADATA_CHARS)));
         probes.put(Fingerprint.ANONYMOUS + "list", access(calls.listing(plain.service())));
@@ -86,7 +92,7 @@ record FingerprintReader(LiveServer anonymous, LiveServer server) {
         }
         for (int i = 0; i < READS; i++) {
             reply = server.once(config(dataId).reading());
-            if (reply.isOk() && reply.text().strip().equals(value)) {
+            if (reply.isOk() && config(dataId).content(reply).orElse("").strip().equals(value)) {
                 return Fingerprint.WORKS;
             }
             TimeUnit.MILLISECONDS.sleep(READ_INTERVAL_MS);
@@ -99,7 +105,7 @@ record FingerprintReader(LiveServer anonymous, LiveServer server) {
         return Instances.plain(service, "127.0.2.1", 9, true, metadata);
     }
 
-    private static ServedConfig config(String dataId) {
-        return new ServedConfig(Canary.GROUP, dataId);
+    private ServedConfig config(String dataId) {
+        return new ServedConfig(Canary.GROUP, dataId, kind);
     }
 }

@@ -11,6 +11,8 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.SwapClient;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -93,9 +95,21 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
                 });
     }
 
-    /** The addresses in a server's member list. */
+    /** The addresses in a server's member list; for a standalone server, this address. */
     public Set<String> members(String address) throws IOException {
-        return at(address, node -> node.members().keySet());
+        return at(
+                address,
+                node -> node.identify().standalone() ? Set.of(address) : node.members().keySet());
+    }
+
+    @Override
+    public SwapClient swaps() {
+        return new HttpSwapClient(this::reader);
+    }
+
+    @Override
+    public List<Client> clients(List<String> addresses) throws IOException {
+        return ClientReader.read(addresses.stream().map(this::reader).toList(), namespaces);
     }
 
     @Override
@@ -149,17 +163,17 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void write(String address, Canary canary, String value) throws IOException {
-        run(address, node -> new CanaryCalls(node.server(), canary).write(value));
+        run(address, node -> new CanaryCalls(node.server(), node.kind(), canary).write(value));
     }
 
     @Override
     public Optional<String> read(String address, Canary canary) throws IOException {
-        return at(address, node -> new CanaryCalls(node.server(), canary).read());
+        return at(address, node -> new CanaryCalls(node.server(), node.kind(), canary).read());
     }
 
     @Override
     public void remove(String address, Canary canary) throws IOException {
-        new CanaryCalls(reader(address).server(), canary).remove();
+        new CanaryCalls(reader(address).server(), reader(address).kind(), canary).remove();
     }
 
     @Override
@@ -172,7 +186,8 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
             throws IOException, InterruptedException {
         NodeReader node = reader(address);
         try {
-            return new FingerprintReader(node.anonymous(), node.server()).read(withConfigs);
+            return new FingerprintReader(node.anonymous(), node.server(), node.kind())
+                    .read(withConfigs);
         } catch (IOException e) {
             throw new IOException(address + ": " + e.getMessage(), e);
         }

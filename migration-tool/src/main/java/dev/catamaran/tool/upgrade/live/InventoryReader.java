@@ -8,6 +8,7 @@ import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.migrate.ParameterCheck;
 import dev.catamaran.tool.upgrade.Canary;
@@ -45,7 +46,7 @@ final class InventoryReader {
                 registry.serviceKeys().stream().filter(key -> !isCanary(key)).toList();
         services.forEach(key -> namespaces.add(key.namespace()));
         listed.accept(services);
-        List<InstanceRecord> instances = instances(server, services);
+        List<InstanceRecord> instances = instances(server, registry.kind(), services);
         Set<String> overLimits = new HashSet<>();
         for (InstanceRecord instance : instances) {
             InstanceKey key = instance.key();
@@ -61,8 +62,9 @@ final class InventoryReader {
     }
 
     /** The healthy ephemeral instances that a client would get. */
-    static Set<String> ephemeral(LiveServer server, List<ServiceKey> services) throws IOException {
-        return ephemeral(instances(server, services));
+    static Set<String> ephemeral(LiveServer server, ServerKind kind, List<ServiceKey> services)
+            throws IOException {
+        return ephemeral(instances(server, kind, services));
     }
 
     private static Set<String> ephemeral(List<InstanceRecord> instances) {
@@ -72,9 +74,9 @@ final class InventoryReader {
                 .collect(Collectors.toSet());
     }
 
-    private static List<InstanceRecord> instances(LiveServer server, List<ServiceKey> services)
-            throws IOException {
-        return Parallel.map(services, PARALLEL, new Instances(server::once)::list).stream()
+    private static List<InstanceRecord> instances(
+            LiveServer server, ServerKind kind, List<ServiceKey> services) throws IOException {
+        return Parallel.map(services, PARALLEL, new Instances(server::once, kind)::list).stream()
                 .flatMap(List::stream)
                 .toList();
     }

@@ -49,6 +49,8 @@ record JournalStore(
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    static final String CARRIED = "carried.jsonl";
+
     private static final String PROGRESS = "progress.json";
     private static final String FINGERPRINT = "fingerprint.json";
     private static final String TIMELINE = "timeline.jsonl";
@@ -198,6 +200,17 @@ record JournalStore(
     @Override
     public RegistryTable export() throws IOException {
         return ExportFile.read(exportFile()).records().effective();
+    }
+
+    @Override
+    public void saveCarried(RegistryTable records, String source) throws IOException {
+        RecordSet set = RecordSet.of(records);
+        ExportFile.write(set, ExportHeader.of(set, source, version), folder.resolve(CARRIED));
+    }
+
+    @Override
+    public RegistryTable carried() throws IOException {
+        return ExportFile.read(folder.resolve(CARRIED)).records().effective();
     }
 
     private Path exportFile() {

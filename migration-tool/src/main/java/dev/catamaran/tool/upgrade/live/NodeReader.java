@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.MemberStatus;
@@ -8,7 +10,9 @@ import dev.catamaran.tool.live.nacos.ClusterApi.Node;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.live.nacos.Transport;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,8 +35,18 @@ import tools.jackson.databind.JsonNode;
  * Finds out what answers at a node's address, and whether it is ready.
  *
  * @param anonymous the same server without a login, since a starting one refuses logins
+ * @param known the API of the server that was last seen at this address
  */
-record NodeReader(String address, LiveServer anonymous, LiveServer server, AdminClient admin) {
+record NodeReader(
+        String address,
+        LiveServer anonymous,
+        LiveServer server,
+        AdminClient admin,
+        AtomicReference<ServerKind> known) {
+
+    NodeReader(String address, LiveServer anonymous, LiveServer server, AdminClient admin) {
+        this(address, anonymous, server, admin, new AtomicReference<>());
+    }
 
     /** The groups of Nacos 1.4, for persistent records and for embedded storage. */
     private static final List<String> GROUPS_OF_1X =
@@ -48,18 +63,23 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         try {
             if (isMember()) {
                 software = Software.CATAMARAN;
+                known.set(ServerKind.ANY_WITH_V1);
                 return member();
             }
-            String version = version();
-            if (!version.startsWith("1.") && !version.startsWith("2.")) {
+            ServerApi.State state = identify();
+            String version =
+                    state.version().isEmpty()
+                            ? cluster(server::once).self().flatMap(Node::version).orElse("")
+                            : state.version();
+            if (!version.matches("[123]\\..*")) {
                 return NodeState.unread(
                         address,
                         software,
-                        "what answers is not Nacos 1.3 to 2.x, or is still starting. Check the port"
+                        "what answers is not Nacos 1.3 to 3.x, or is still starting. Check the port"
                                 + " and context-path");
             }
-            software = version.startsWith("1.") ? Software.NACOS_1 : Software.NACOS_2;
-            return nacos(software, version);
+            software = Software.valueOf("NACOS_" + version.charAt(0));
+            return state.standalone() ? standalone(software, version) : nacos(software, version);
         } catch (IOException e) {
             return isNobody(e)
                     ? NodeState.unread(address, Software.NONE, "nothing answers: " + e.getMessage())
@@ -87,11 +107,37 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         return reply.isOk() && reply.anyJson().has("live");
     }
 
-    private String version() throws IOException {
-        String version = new ServerApi(anonymous::probe).state().version();
-        return version.isEmpty()
-                ? new ClusterApi(server::once).self().flatMap(Node::version).orElse("")
-                : version;
+    /** Asks for the server's state, and so learns which API it has. */
+    ServerApi.State identify() throws IOException {
+        ServerApi.State state = new ServerApi(anonymous::probe).state();
+        if (state.version().isEmpty()) {
+            state = new ServerApi(anonymous::probe, ServerKind.ANY_WITH_V3).state();
+        }
+        known.set(
+                state.version().startsWith("3.") ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1);
+        return state;
+    }
+
+    ServerKind kind() throws IOException {
+        if (known.get() == null) {
+            identify();
+        }
+        return requireNonNull(known.get());
+    }
+
+    /** A standalone server may know itself by another address, and may note no raft leader. */
+    private NodeState standalone(Software software, String version) throws IOException {
+        String status = api().namingStatus();
+        List<String> problems =
+                status.equals("UP") ? List.of() : List.of("its naming status is " + status);
+        return new NodeState(
+                address,
+                software,
+                version,
+                problems,
+                Map.of(address, "UP"),
+                Map.of(),
+                Optional.empty());
     }
 
     private NodeState nacos(Software software, String version) throws IOException {
@@ -115,7 +161,7 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         if (!status.equals("UP")) {
             problems.add("its naming status is " + status);
         }
-        if (software == Software.NACOS_2 && leaders.isEmpty()) {
+        if (software != Software.NACOS_1 && leaders.isEmpty()) {
             problems.add("it shows no raft group yet");
         }
         return new NodeState(
@@ -189,12 +235,16 @@ record NodeReader(String address, LiveServer anonymous, LiveServer server, Admin
         return members;
     }
 
-    ServerApi api() {
-        return new ServerApi(this::ok);
+    ServerApi api() throws IOException {
+        return new ServerApi(this::ok, kind());
     }
 
-    ClusterApi cluster() {
-        return new ClusterApi(this::ok);
+    ClusterApi cluster() throws IOException {
+        return cluster(this::ok);
+    }
+
+    private ClusterApi cluster(Transport transport) throws IOException {
+        return new ClusterApi(transport, kind());
     }
 
     /** A bad answer is a failure that quotes it, for the operator. */

@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,12 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     public void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
         (name.isHook() ? hooks : platform).run(name, address);
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        (name.isHook() ? hooks : platform).run(name, address, step);
     }
 
     @Override

@@ -54,11 +54,26 @@ public record UpgradeReport(
     /** The outcome in one sentence. */
     public static String headline(Driver.Result result) {
         String next = result.progress().current().map(Step::name).orElse("its end");
+        String target = result.progress().target();
         return switch (result.outcome()) {
-            case UPGRADED -> "Upgraded: every node runs Nacos 2.x, and every gate was passed.";
-            case ROLLED_BACK -> "Rolled back: every node runs Nacos 1.x.";
+            case UPGRADED ->
+                    "Upgraded: every node runs Nacos %s, and every gate was passed."
+                            .formatted(target.isEmpty() ? "2.x" : target);
+            case ROLLED_BACK ->
+                    target.isEmpty()
+                            ? "Rolled back: every node runs Nacos 1.x."
+                            : "Rolled back: every node runs the earlier release again.";
             case PAUSED -> "Paused before " + next + ".";
-            case UNCONFIRMED -> "Paused in JRAFT: FINALIZED cannot be undone, and needs your yes.";
+            case UNCONFIRMED ->
+                    target.isEmpty()
+                            ? "Paused in JRAFT: FINALIZED cannot be undone, and needs your yes."
+                            : "Paused before %s, which needs your yes: %s."
+                                    .formatted(
+                                            next,
+                                            result.progress()
+                                                    .current()
+                                                    .map(Step::title)
+                                                    .orElse(""));
             case REFUSED -> "Refused before any server was changed.";
             case FAILED -> "Stopped at " + next + ".";
             case UNDONE -> "Stopped at " + next + ", which was undone.";
@@ -192,20 +207,20 @@ public record UpgradeReport(
 
     private List<String> remains() {
         JobProgress progress = result.progress();
-        List<Step> done = progress.steps().subList(0, progress.done().size());
+        List<Step.Kind> done =
+                progress.steps().stream().limit(progress.done().size()).map(Step::kind).toList();
         List<String> remains = new ArrayList<>();
-        if (done.contains(Step.of(Step.Kind.BACKUP))) {
+        if (done.contains(Step.Kind.BACKUP)) {
             remains.add(
                     "before.jsonl, in the job's folder, has the persistent records from before the"
                             + " upgrade.");
         }
-        if (done.contains(Step.of(Step.Kind.SCHEMA))) {
+        if (done.contains(Step.Kind.SCHEMA)) {
             remains.add(
-                    "The database keeps the columns and tables for Nacos 2.x; Nacos 1.x ignores"
-                            + " them.");
+                    "The database keeps the columns and tables that were added; earlier releases"
+                            + " ignore them.");
         }
-        if (done.contains(Step.of(Step.Kind.COMPANION))
-                && !done.contains(Step.of(Step.Kind.STOP_COMPANION))) {
+        if (done.contains(Step.Kind.COMPANION) && !done.contains(Step.Kind.STOP_COMPANION)) {
             remains.add("The companion runs.");
         }
         if (!progress.paused().isEmpty()) {

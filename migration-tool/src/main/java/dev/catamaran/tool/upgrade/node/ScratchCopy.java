@@ -1,10 +1,14 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.upgrade.home.StandaloneData;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
@@ -32,6 +36,7 @@ final class ScratchCopy implements AutoCloseable {
     private final Path folder;
     private final Properties settings = new Properties();
     private boolean keepLogs;
+    private boolean standalone;
 
     private ScratchCopy(Path folder) {
         this.folder = folder;
@@ -89,6 +94,18 @@ final class ScratchCopy implements AutoCloseable {
         settings.put("nacos.core.member.lookup.type", "file");
         // with a warm-up it would wait for ever for a peer to load instances from
         settings.put("nacos.naming.data.warmup", "false");
+        if (isNacos3()) {
+            settings.putAll(Nacos3Settings.forTrial());
+        }
+        standalone = DatabaseSettings.read(home, environment).standalone();
+        if (standalone) {
+            // proves the conversion too; a Nacos 1.3 shows its records only to the real one
+            StandaloneData.convert(
+                    home.resolve("data"),
+                    folder.resolve("data"),
+                    address.port(),
+                    () -> RecordSet.EMPTY);
+        }
         try (OutputStream out = Files.newOutputStream(file)) {
             settings.store(out, null);
         }
@@ -108,13 +125,26 @@ final class ScratchCopy implements AutoCloseable {
     }
 
     String port() {
-        return settings.getProperty("server.port");
+        return settings.getProperty(isNacos3() ? Nacos3Settings.PORT : "server.port");
+    }
+
+    boolean isNacos3() {
+        return settings.containsKey(Nacos3Settings.PORT);
+    }
+
+    boolean isStandalone() {
+        return standalone;
     }
 
     ServerAddress address() {
         return new ServerAddress(
                 "http://" + host() + ":" + port(),
-                settings.getProperty("server.servlet.contextPath", "").replaceFirst("/$", ""));
+                settings.getProperty(
+                                isNacos3()
+                                        ? Nacos3Settings.CONTEXT_PATH
+                                        : "server.servlet.contextPath",
+                                "")
+                        .replaceFirst("/$", ""));
     }
 
     boolean hasLogins() {

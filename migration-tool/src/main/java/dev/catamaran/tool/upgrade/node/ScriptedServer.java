@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.node;
 
+import dev.catamaran.tool.companion.Nacos3Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ final class ScriptedServer implements AutoCloseable {
             CUSTOM_NACOS_MEMORY="$CUSTOM_NACOS_MEMORY -Xms192m -Xmn128m"
             [ -z "$_JAVA_OPTIONS" ] || _JAVA_OPTIONS="$_JAVA_OPTIONS -Xms192m -Xmn128m"
             set +a -m
-            bash bin/startup.sh </dev/null &
+            bash bin/startup.sh -m "$TRIAL_MODE" </dev/null &
             group=$!
             set +m
             alive() {
@@ -62,7 +63,12 @@ final class ScriptedServer implements AutoCloseable {
                                 "nacos2-trial",
                                 "-Dnacos.server.ip=" + copy.host(),
                                 "-Dserver.address=" + copy.host(),
-                                "-Dserver.port=" + copy.port(),
+                                "-D%s=%s"
+                                        .formatted(
+                                                copy.isNacos3()
+                                                        ? Nacos3Settings.PORT
+                                                        : "server.port",
+                                                copy.port()),
                                 "-Dnacos.core.member.lookup.type=file",
                                 "-Dnacos.logs.path=" + copy.logs())
                         .directory(copy.folder().toFile())
@@ -72,6 +78,7 @@ final class ScriptedServer implements AutoCloseable {
         builder.environment().putAll(environment);
         builder.environment().keySet().retainAll(INHERITED);
         builder.environment().put("JAVA_HOME", javaHome.toAbsolutePath().toString());
+        builder.environment().put("TRIAL_MODE", copy.isStandalone() ? "standalone" : "cluster");
         return new ScriptedServer(builder.start());
     }
 

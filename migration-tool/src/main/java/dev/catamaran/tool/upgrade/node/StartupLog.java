@@ -17,7 +17,6 @@ final class StartupLog {
     /** What {@code startup.sh} itself prints. */
     static final String SCRIPT_OUTPUT = "startup.sh.out";
 
-    private static final String CONSOLE = "start.out";
     private static final int TAIL_LINES = 20;
     private static final int TAIL_BYTES = 1 << 20;
     private static final int MAX_LINE = 400;
@@ -37,7 +36,7 @@ final class StartupLog {
 
     /** Whether the start has failed; threads may keep the JVM alive after that. */
     boolean reportsFailure() throws IOException {
-        return lines(CONSOLE).stream()
+        return console().stream()
                 .anyMatch(
                         line -> line.matches(".*(Application run failed|Nacos failed to start).*"));
     }
@@ -45,7 +44,7 @@ final class StartupLog {
     /** The innermost exception. The database's own error comes first: Nacos hides it later. */
     String rootCause() throws IOException {
         List<String> all = new ArrayList<>(lines("nacos.log"));
-        all.addAll(lines(CONSOLE));
+        all.addAll(console());
         Optional<String> cause =
                 last(all, "(Caused by: )?(java\\.sql|com\\.mysql)\\.\\S+: .*")
                         .or(() -> last(all, "Caused by: .*"));
@@ -65,7 +64,7 @@ final class StartupLog {
     }
 
     private List<String> output() throws IOException {
-        List<String> console = lines(CONSOLE);
+        List<String> console = console();
         return (console.isEmpty() ? lines(SCRIPT_OUTPUT) : console)
                 .stream()
                         .filter(
@@ -78,6 +77,11 @@ final class StartupLog {
                         // the script echoes the JVM's command line
                         .filter(line -> !line.contains("-Dnacos.home="))
                         .toList();
+    }
+
+    /** Nacos 3.x has renamed the file. */
+    private List<String> console() throws IOException {
+        return lines(Files.exists(logs.resolve("startup.log")) ? "startup.log" : "start.out");
     }
 
     private static List<String> lastOf(List<String> lines, int count) {

@@ -5,6 +5,7 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -112,20 +114,30 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     public static boolean isReady(ServerAddress address) {
         try (LiveServer server =
                 new LiveServer(address, Credentials.NONE, SERVE_LIMIT, Duration.ofSeconds(5))) {
-            return new ServerApi(server::probe).isReady();
+            return new ServerApi(server::probe, kind(server)).isReady();
         } catch (IOException notListening) {
             return false;
         }
+    }
+
+    private static ServerKind kind(LiveServer server) throws IOException {
+        boolean nacos3 =
+                new ServerApi(server::probe, ServerKind.ANY_WITH_V3)
+                        .state()
+                        .version()
+                        .startsWith("3.");
+        return nacos3 ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
     }
 
     /** Publishes, reads and deletes a config, and checks that logins protect it. */
     public static void exercise(ServerAddress address, Credentials login, Member node)
             throws IOException, InterruptedException {
         String dataId = "prove-" + node.toString().replaceAll("[^A-Za-z0-9.]", "-");
-        ServedConfig config = new ServedConfig("CATAMARAN_UPGRADE", dataId);
+
         String content = UUID.randomUUID().toString();
         try (LiveServer server = new LiveServer(address, login, SERVE_LIMIT);
                 LiveServer anonymous = new LiveServer(address, Credentials.NONE)) {
+            ServedConfig config = new ServedConfig("CATAMARAN_UPGRADE", dataId, kind(anonymous));
             awaitLogin(server);
             server.call(config.publication(content)).requireOk();
             ServerReply deleted;
@@ -161,7 +173,7 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     private static void awaitContent(LiveServer server, ServedConfig config, String content)
             throws IOException, InterruptedException {
         long deadline = Ticker.SYSTEM.nowMs() + SERVE_LIMIT.toMillis();
-        while (!server.call(config.reading()).text().equals(content)) {
+        while (!config.read(server::call).equals(Optional.of(content))) {
             if (Ticker.SYSTEM.nowMs() > deadline) {
                 throw new IOException("it took a config, but did not serve the new value");
             }

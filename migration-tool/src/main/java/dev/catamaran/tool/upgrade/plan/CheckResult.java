@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,18 +8,40 @@ import java.util.stream.Stream;
  * What is known before the first change.
  *
  * @param notes what the operator should know, but need not act on
+ * @param releases those that the file supplies, the target last; none if they could not be read
+ * @param embedded whether the configuration is in Derby
  */
-public record CheckResult(List<Finding> findings, List<String> notes) {
+public record CheckResult(
+        List<Finding> findings,
+        List<String> notes,
+        List<Client> clients,
+        List<String> releases,
+        boolean embedded) {
 
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
+
+    public CheckResult(List<Finding> findings, List<String> notes) {
+        this(findings, notes, List.of(), List.of(), false);
+    }
 
     public static CheckResult of(List<Finding> findings) {
         return new CheckResult(findings, List.of());
     }
 
+    public static CheckResult ofReleases(Collection<String> releases) {
+        return new CheckResult(List.of(), List.of(), List.of(), List.copyOf(releases), false);
+    }
+
     public CheckResult and(CheckResult other) {
         return new CheckResult(
-                Stream.concat(findings.stream(), other.findings.stream()).toList(),
-                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList());
+                join(findings, other.findings),
+                join(notes, other.notes).stream().distinct().toList(),
+                join(clients, other.clients),
+                join(releases, other.releases),
+                embedded || other.embedded);
+    }
+
+    private static <T> List<T> join(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** What all nodes said, in the order of the upgrade file, and what follows from it. */
 public record ClusterState(List<NodeState> nodes) {
@@ -16,7 +18,18 @@ public record ClusterState(List<NodeState> nodes) {
     }
 
     public List<String> running(Software software) {
-        return nodes.stream().filter(one -> one.runs(software)).map(NodeState::address).toList();
+        return where(one -> one.runs(software));
+    }
+
+    public List<String> where(Predicate<NodeState> condition) {
+        return nodes.stream().filter(condition).map(NodeState::address).toList();
+    }
+
+    /** The earliest release among the Nacos servers. */
+    public Optional<MemberVersion> oldestRelease() {
+        return nodes.stream()
+                .flatMap(node -> node.release().stream())
+                .min(Comparator.naturalOrder());
     }
 
     public List<String> runningBesides(Software software, String address) {
@@ -38,7 +51,12 @@ public record ClusterState(List<NodeState> nodes) {
 
     /** The node to replace next: one that is unwell, else one that leads the fewest raft groups. */
     public Optional<String> nextToReplace(Software software) {
-        return running(software).stream()
+        return nextToReplace(node -> node.runs(software));
+    }
+
+    /** The same among the nodes that meet a condition. */
+    public Optional<String> nextToReplace(Predicate<NodeState> condition) {
+        return where(condition).stream()
                 .min(
                         Comparator.comparing((String one) -> node(one).problems().isEmpty())
                                 .thenComparingLong(this::leaderships));

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,23 @@ public record NodeState(
 
     public boolean runs(Software wanted) {
         return software == wanted;
+    }
+
+    /** Its release, if it is a Nacos server that told one. */
+    public Optional<MemberVersion> release() {
+        return MemberVersion.parse(version).filter(parsed -> !runs(Software.CATAMARAN));
+    }
+
+    /** Whether it is a Nacos server of an earlier release than this one. */
+    public boolean runsBefore(String other) {
+        return release()
+                .filter(own -> own.compareTo(MemberVersion.parse(other).orElseThrow()) < 0)
+                .isPresent();
+    }
+
+    /** Whether it is a Nacos server of this release or a later one. */
+    public boolean runsAtLeast(String other) {
+        return release().isPresent() && !runsBefore(other);
     }
 
     /** Its phase; {@code UNKNOWN} unless it is a member that told one. */

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** Decides the steps from wherever a cluster stands, and why there is no way. */
 public final class Planner {
 
-    private static final String EMBEDDED_STORAGE_GROUP = "nacos_config";
+    static final String EMBEDDED_STORAGE_GROUP = "nacos_config";
 
     private Planner() {}
 
@@ -27,7 +27,9 @@ public final class Planner {
         List<String> obstacles = new ArrayList<>();
         int successors = cluster.running(NACOS_2).size();
         if (successors == cluster.nodes().size()) {
-            obstacles.add("every node runs Nacos 2.x already");
+            obstacles.add(
+                    "every node runs Nacos 2.x already; to roll on, write a new file with catamaran"
+                            + " upgrade init");
         } else if (successors > 0
                 && !(cluster.running(NACOS_1).isEmpty() && cluster.anyMemberIn(Phase.FINALIZED))) {
             obstacles.add(

@@ -3,10 +3,12 @@ package dev.catamaran.tool.upgrade.plan;
 import static dev.catamaran.tool.upgrade.plan.Software.CATAMARAN;
 import static dev.catamaran.tool.upgrade.plan.Software.NACOS_1;
 import static dev.catamaran.tool.upgrade.plan.Software.NACOS_2;
+import static dev.catamaran.tool.upgrade.plan.Software.NACOS_3;
 
 import dev.catamaran.tool.upgrade.file.CommandName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,8 +17,20 @@ import java.util.stream.Stream;
  * its node is chosen when it begins, by who leads then.
  *
  * @param number counts the replacements of one kind from 1; 0 for other steps
+ * @param from outside the staged way, the earlier release that the step concerns; may be empty
+ * @param to the later release, also in a rollback; empty in the staged way
  */
-public record Step(Kind kind, int number) {
+public record Step(Kind kind, int number, String from, String to) {
+
+    /** Jobs of earlier versions have no releases. */
+    public Step {
+        from = Objects.requireNonNullElse(from, "");
+        to = Objects.requireNonNullElse(to, "");
+    }
+
+    public Step(Kind kind, int number) {
+        this(kind, number, "", "");
+    }
 
     /** The kinds of step, those of an upgrade in their order. */
     public enum Kind {
@@ -38,7 +52,20 @@ public record Step(Kind kind, int number) {
         NACOS1("roll back: put Nacos 1.x back on one node"),
         RESTORE(
                 "roll back: stop all members, copy the leader's records to every home, start Nacos"
-                        + " 1.x");
+                        + " 1.x"),
+        DOUBLE_WRITE(
+                "compare the 1.x and the 2.x store, and close the double write; there is no way"
+                        + " back to the 1.x store after this"),
+        ROLL("replace a server of %1$s with %2$s, the leader last"),
+        LAST_ROLL(
+                "replace the last server of %1$s with %2$s; there is no way back to %1$s after"
+                        + " this"),
+        REBALANCE("even out the clients' gRPC connections"),
+        REPLACE("stop Nacos %1$s, fill a new home, and start %2$s"),
+        ROLL_BACK("roll back: put Nacos %1$s back on one node"),
+        RETURN(
+                "roll back: start the old server on its home, with what %2$s has stored; persistent"
+                        + " writes of the last seconds stay behind");
 
         private final String title;
 
@@ -47,7 +74,10 @@ public record Step(Kind kind, int number) {
         }
 
         public String key() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return (this == LAST_ROLL ? ROLL : this)
+                    .name()
+                    .toLowerCase(Locale.ROOT)
+                    .replace('_', '-');
         }
     }
 
@@ -61,20 +91,41 @@ public record Step(Kind kind, int number) {
     }
 
     public String title() {
-        return kind.title;
+        String title = kind.title.formatted(from, to);
+        return to.isEmpty() ? title : title.replace("Nacos 2.x", "Nacos " + to);
+    }
+
+    /** Whether it is part of the staged way, the only one with members. */
+    public boolean isStaged() {
+        return to.isEmpty();
+    }
+
+    /** Whether it swaps one Nacos release for a later one. */
+    public boolean swapsForward() {
+        return kind == Kind.ROLL || kind == Kind.LAST_ROLL || kind == Kind.REPLACE;
+    }
+
+    /**
+     * Whether it cannot be taken back, or leaves writes behind, so that the operator must agree.
+     */
+    public boolean needsConsent() {
+        return kind == Kind.DOUBLE_WRITE || kind == Kind.LAST_ROLL || kind == Kind.RETURN;
     }
 
     /** What may run on the nodes when the step has ended. */
     public Set<Software> allowed() {
         return switch (kind) {
+            case DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK -> Set.of(NACOS_2, NACOS_3);
+            case REPLACE, RETURN -> Set.of(NACOS_1, NACOS_2);
             case CATAMARAN, NACOS1 -> Set.of(NACOS_1, CATAMARAN);
             case MIRRORING, JRAFT, SOAK, FINALIZED, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
                     Set.of(CATAMARAN);
             case NACOS2 -> Set.of(CATAMARAN, NACOS_2);
-            case COMPARE -> Set.of(NACOS_2);
+            case COMPARE -> Set.of(NACOS_2, NACOS_3);
             case RESTORE -> Set.of(NACOS_1);
             case STOP_COMPANION -> Set.of(NACOS_1, NACOS_2);
-            case PREFLIGHT, BACKUP, SCHEMA, COMPANION, PROVE -> Set.of(NACOS_1, CATAMARAN, NACOS_2);
+            case PREFLIGHT, BACKUP, SCHEMA, COMPANION, PROVE ->
+                    Set.of(NACOS_1, CATAMARAN, NACOS_2, NACOS_3);
         };
     }
 
@@ -126,7 +177,14 @@ public record Step(Kind kind, int number) {
                     BACK_TO_MIRRORING,
                     BACK_TO_LEGACY,
                     NACOS1,
-                    RESTORE ->
+                    RESTORE,
+                    DOUBLE_WRITE,
+                    ROLL,
+                    LAST_ROLL,
+                    REBALANCE,
+                    REPLACE,
+                    ROLL_BACK,
+                    RETURN ->
                     true;
         };
     }
@@ -156,7 +214,17 @@ public record Step(Kind kind, int number) {
                             CommandName.UNPACK_RECORDS,
                             CommandName.PREPARE_NACOS1,
                             CommandName.START_NACOS1);
-            case MIRRORING, JRAFT, SOAK, FINALIZED, COMPARE, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
+            case ROLL, LAST_ROLL, REPLACE, ROLL_BACK, RETURN ->
+                    List.of(CommandName.BEFORE_NODE, CommandName.AFTER_NODE);
+            case MIRRORING,
+                    JRAFT,
+                    SOAK,
+                    FINALIZED,
+                    COMPARE,
+                    BACK_TO_MIRRORING,
+                    BACK_TO_LEGACY,
+                    DOUBLE_WRITE,
+                    REBALANCE ->
                     List.of();
         };
     }

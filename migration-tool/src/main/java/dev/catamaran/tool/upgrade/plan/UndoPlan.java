@@ -21,6 +21,28 @@ public final class UndoPlan {
     }
 
     /**
+     * Why a Nacos server must not be swapped back for the earlier release without being asked.
+     *
+     * @param answered whether it ever opened its port
+     */
+    public static Optional<String> obstacleToSwap(
+            ClusterState cluster, String node, Step step, boolean answered) {
+        boolean served = answered || cluster.node(node).runsAtLeast(step.to());
+        if (step.kind() == Step.Kind.REPLACE && served) {
+            return Optional.of(
+                    "the new server may have acknowledged writes that the old home lacks. catamaran"
+                            + " upgrade rollback returns to it");
+        }
+        if (step.kind() == Step.Kind.LAST_ROLL && served && step.to().startsWith("3.")) {
+            return Optional.of(
+                    "once every server has run Nacos 3.x, they demand an identity that 2.x does not"
+                            + " show");
+        }
+        return obstacle(cluster, node, cluster.node(node).software())
+                .filter(why -> !cluster.node(node).runs(Software.NONE));
+    }
+
+    /**
      * Why the old server cannot return once the new one has stopped.
      *
      * @param answered whether the new server ever opened its port, and so took the home over

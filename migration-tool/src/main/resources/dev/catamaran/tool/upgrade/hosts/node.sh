@@ -3,7 +3,8 @@
 # follows on standard input. Every action can be repeated.
 #
 #   address port companion   this node, and the companion if there is one
-#   home user unit           Nacos 1.x; the unit is "none" for a bare startup.sh
+#   home user unit           the old Nacos, called nacos1 below; the unit is "none" for a bare startup.sh
+#   mode                     cluster or standalone
 #   java dir nacos2 heap     as in the upgrade file
 #   suffix                   tells the units of several nodes on one host apart
 set -euo pipefail
@@ -51,10 +52,21 @@ java_pids() {
     done
 }
 
+# The home of nacos2, or of nacos-VERSION: a release that a roll passes, or else the target.
+home_of() {
+    if [ "$1" != nacos2 ] && as_user test -d "$dir/$1"; then echo "$dir/$1"; else echo "$nacos2"; fi
+}
+
+# The server of a release that is being left: one that an earlier roll has started, or the old Nacos.
+old_server() {
+    if as_user test -d "$dir/nacos-$1/data"; then echo "nacos-$1"; else echo nacos1; fi
+}
+
 pids_of() {
     case $1 in
     nacos1) java_pids "-Dnacos.home=$home" ;;
     nacos2) java_pids "-Dnacos.home=$nacos2" ;;
+    nacos-*) java_pids "-Dnacos.home=$(home_of "$1")" ;;
     catamaran) java_pids dev.catamaran.server.boot.CatamaranServer "$home" ;;
     catamaran-companion) java_pids --companion-home "$dir/companion" ;;
     esac
@@ -138,19 +150,27 @@ free_mb() {
     df -Pm "$existing" | awk 'NR == 2 { print $4 }'
 }
 
+# facts RELEASE...
 facts() {
     local pid name
     for name in tar gzip setsid awk; do command -v "$name" >/dev/null || echo "missing=$name"; done
     as_user true 2>/dev/null || { echo "as-user=0"; return; }
     if as_root true 2>/dev/null; then echo root=1; fi
     for pid in $(pids_of nacos1); do describe_process "$pid"; done
-    for name in catamaran catamaran-companion nacos2; do
+    for name in catamaran catamaran-companion nacos2 "${@/#/nacos-}"; do
         [ -z "$(pids_of $name)" ] || echo "runs-$name=1"
         if [ "$unit" != none ] && systemctl cat "$name$suffix" >/dev/null 2>&1 &&
             ! grep -qsF "$MARK" "/etc/systemd/system/$name$suffix.service"; then
             echo "foreign-unit=$name$suffix"
         fi
     done
+    for name in "$@"; do
+        echo "stamp-$name=$(as_user cat "$dir/nacos-$name/.catamaran-stamp" 2>/dev/null)"
+        if as_user test -e "$dir/nacos-$name/data"; then echo "data-$name=1"; fi
+    done
+    if [ -n "$(port=8080 sockets 0A)" ] && ! as_user grep -qs '^nacos.console.port' "$home/conf/application.properties"; then
+        echo console-port-taken=1
+    fi
     if as_user test -d "$home/conf"; then echo home-found=1; fi
     if as_user test -w "$home/data"; then echo home-writable=1; fi
     echo "data-mb=$(as_user du -smL "$home/data" 2>/dev/null | cut -f1)"
@@ -221,17 +241,18 @@ warm_up() {
 
 # start NAME TYPE COMMAND...: as a unit if Nacos 1.x had one, else as a detached process.
 start() {
-    local name=$1 type=$2 pid=''
+    local name=$1 type=$2 pid='' nacos
+    nacos=$(home_of "$name")
     shift 2
     as_user mkdir -p "$dir/logs"
     as_user rm -f "$dir/$name.pid"
     if [ "$unit" = none ]; then
         as_user env JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json" \
             CATAMARAN_JAVA_OPTS="-Xmx${heap}m" setsid bash -c 'cd "$0"; ulimit -n "$(ulimit -Hn)"
-                if [ "$1" = nacos2 ]; then set -a; . "$2/conf/catamaran.env"; cd "$2"; fi
+                if [[ $1 = nacos* ]]; then set -a; . "$2/conf/catamaran.env"; cd "$2"; fi
                 "${@:3}" </dev/null >>"$0/logs/$1.out" 2>&1 &
-                if [ "$1" = nacos2 ]; then wait $!; else echo $! >"$1.pid"; fi' \
-            "$dir" "$name" "$nacos2" "$@" </dev/null
+                if [[ $1 = nacos* ]]; then wait $!; else echo $! >"$1.pid"; fi' \
+            "$dir" "$name" "$nacos" "$@" </dev/null
     else
         write_unit "$name" "$type" "$@"
         as_root systemctl daemon-reload
@@ -240,9 +261,9 @@ start() {
         as_root systemctl enable --quiet --no-reload "$name$suffix"
         pid=$(systemctl show -p MainPID "$name$suffix" | cut -d= -f2)
     fi
-    if [ "$name" = nacos2 ]; then
+    if [[ $name = nacos* ]]; then
         # startup.sh may return before its child has become Java
-        for _ in 1 2 3 4 5; do pid=$(pids_of nacos2); [ -z "$pid" ] || break; sleep 0.2; done
+        for _ in 1 2 3 4 5; do pid=$(pids_of "$name"); [ -z "$pid" ] || break; sleep 0.2; done
         pid=${pid:-0}
     fi
     [ -z "$pid" ] || echo "$pid" | as_user tee "$dir/$name.pid" >/dev/null
@@ -251,8 +272,8 @@ start() {
 write_unit() {
     local name=$1 type=$2 own
     shift 2
-    if [ "$name" = nacos2 ]; then
-        own="WorkingDirectory=$nacos2"$'\n'"EnvironmentFile=$nacos2/conf/catamaran.env"
+    if [[ $name = nacos* ]]; then
+        own="WorkingDirectory=$nacos"$'\n'"EnvironmentFile=$nacos/conf/catamaran.env"
     else
         own="WorkingDirectory=$dir"$'\n'"RestartPreventExitStatus=2 3"$'\n'
         own+="Environment=CATAMARAN_SETTINGS=$dir/settings.json CATAMARAN_JAVA_OPTS=-Xmx${heap}m"
@@ -288,31 +309,47 @@ stop() {
     end_processes $(pids_of "$1")
 }
 
-# Nacos closes its port and its raft at once, and then waits half a minute for idle thread pools.
-# That would be most of the gap at the last server, so it gets two seconds after the port has closed.
-stop_nacos1() {
-    local pids pid deadline=$((SECONDS + 60))
-    pids=$(pids_of nacos1)
-    if [ "$unit" = none ]; then
+# stop_nacos SERVER UNIT. Nacos closes its port and its raft at once, and then waits half a minute for
+# idle thread pools. That would be most of a gap, so it gets two seconds after the port has closed.
+stop_nacos() {
+    local pids pid own=$2 deadline=$((SECONDS + 60))
+    pids=$(pids_of "$1")
+    if [ "$unit" = none ] || ! systemctl cat "$own" >/dev/null 2>&1; then
+        own=''
         for pid in $pids; do as_user kill "$pid" || true; done
     else
-        # disabled too, so that a reboot does not bring Nacos 1.x back
-        if systemctl is-enabled --quiet "$unit"; then
-            as_user touch "$dir/nacos1/was-enabled"
-            as_root systemctl disable --quiet "$unit"
+        # disabled too, so that a reboot does not bring this release back
+        if systemctl is-enabled --quiet "$own"; then
+            [ "$1" != nacos1 ] || as_user touch "$dir/nacos1/was-enabled"
+            as_root systemctl disable --quiet "$own"
         fi
-        as_root systemctl stop --no-block "$unit"
+        as_root systemctl stop --no-block "$own"
     fi
     for pid in $pids; do
         while is_running "$pid" && [ -n "$(sockets 0A)" ] && ((SECONDS < deadline)); do sleep 0.1; done
         for _ in {1..20}; do ! is_running "$pid" || sleep 0.1; done
         ! is_running "$pid" || as_user kill -KILL "$pid" || true
     done
-    if [ "$unit" != none ]; then
-        as_root systemctl stop "$unit"
-        as_root systemctl reset-failed "$unit" 2>/dev/null || true
+    if [ -n "$own" ]; then
+        as_root systemctl stop "$own"
+        as_root systemctl reset-failed "$own" 2>/dev/null || true
     fi
     end_processes $pids
+}
+
+stop_server() {
+    if [ "$1" = nacos1 ]; then stop_nacos nacos1 "$unit"; else stop_nacos "$1" "$1$suffix"; fi
+}
+
+start_server() {
+    if [ "$1" = nacos1 ]; then start_nacos1; else start "$1" forking /bin/bash "$(home_of "$1")/bin/startup.sh" -m "$mode"; fi
+}
+
+# prepare_new OLD-SERVER NEW-SERVER
+prepare_new() {
+    local old=$home
+    [ "$1" = nacos1 ] || old=$(home_of "$1")
+    catamaran upgrade home for-release "$old" --nacos "$(home_of "$2")" --address "$address"
 }
 
 # Without a unit, the saved command line is the only record of the options that it was given.
@@ -332,8 +369,8 @@ start_nacos1() {
 
 server_log() {
     {
-        if [ "$1" = nacos2 ]; then
-            as_user tail -qn 400 "$nacos2/logs/nacos.log" "$nacos2/logs/start.out" |
+        if [[ $1 = nacos* ]]; then
+            as_user tail -qn 400 "$(home_of "$1")"/logs/{nacos.log,start.out,startup.log} |
                 grep -E '^Caused by|ERROR' | awk '!seen[$0]++' | tail -n 8 || true
         fi
         if [ "$unit" = none ]; then
@@ -355,7 +392,7 @@ action=$1
 shift
 case $action in
 discover) discover ;;
-facts) facts ;;
+facts) facts "$@" ;;
 settings) settings "$@" ;;
 schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json ;;
 ports) catamaran upgrade ports --json "$@" ;;
@@ -363,6 +400,7 @@ log-if-ended) log_if_ended "$1" ;;
 install-catamaran) unpack "$dir/catamaran" "$1" ;;
 install-java) unpack "$java" "$1" ;;
 install-nacos2) unpack "$nacos2" "$1" -z --strip-components=1 ;;
+install-nacos-*) unpack "$dir/${action#install-}" "$1" -z --strip-components=1 ;;
 
 check-node) catamaran --version ;;
 backup-database)
@@ -378,10 +416,10 @@ stop-companion) stop catamaran-companion ;;
 prove-nacos2)
     catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" --java-home "$java" \
         --work-dir "$dir/trial"
-    warm_up
+    [ -n "$2" ] || warm_up
     ;;
-backup-running) backup_running ;;
-stop-nacos1) stop_nacos1 ;;
+backup-running) [ "$(old_server "$1")" != nacos1 ] || backup_running ;;
+stop-nacos1) stop_server nacos1 ;;
 prepare-catamaran)
     # only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
     as_user test -d "$home/data/protocol/raft/naming_persistent_service" ||
@@ -401,5 +439,13 @@ pack-records) catamaran upgrade home pack "$home" ;;
 unpack-records) catamaran upgrade home unpack "$home" ;;
 prepare-nacos1) catamaran upgrade home for-nacos1 "$home" ;;
 start-nacos1) start_nacos1 ;;
+
+# $1 and $2 are the earlier and the later release
+stop-old) stop_server "$(old_server "$1")" ;;
+prepare-new) prepare_new "$(old_server "$1")" "nacos-$2" ;;
+start-new) start_server "nacos-$2" ;;
+stop-new) stop_server "nacos-$2" ;;
+return-derby) catamaran upgrade home return-derby "$home" --nacos "$nacos2" ;;
+start-old) start_server "$(old_server "$1")" ;;
 *) fail "there is no action $action" ;;
 esac

@@ -5,10 +5,10 @@
 platform: hosts
 @LOCAL@
 
-# home, user, unit: those of Nacos 1.x; the unit is none where startup.sh was run by hand.
-# java: runs Catamaran and Nacos 2.x. One inside dir is copied there from this machine.
-# dir: gets Catamaran, the saved settings and the backups. nacos2: gets Nacos 2.x.
-# heap: the most that the member may take.
+# home, user, unit: those of the old Nacos; the unit is none where startup.sh was run by hand.
+# java: runs Catamaran and the new Nacos. One inside dir is copied there from this machine.
+# dir: gets Catamaran, the saved settings and the backups. nacos2: gets the target.
+# heap: the most that a member may take, in a cluster of 1.x.
 nodes:
 @NODES@
 

@@ -6,7 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,6 +67,68 @@ class ContainerSettingsTest {
     }
 
     @Test
+    void aStandaloneServerStaysOnDerbyAndItsTrialNeedsNoUser() throws Exception {
+        container.options.add("-Dnacos.standalone=true");
+        ContainerSettings settings = container.read();
+        assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
+        assertThat(
+                        ContainerSettings.judge(Map.of("nacos1:8848", settings), true, Set.of())
+                                .embedded())
+                .isTrue();
+        assertThat(settings.nacos2())
+                .containsEntry("NACOS_SERVER_IP", "127.0.0.1")
+                .containsEntry("NACOS_AUTH_ENABLE", "true")
+                .doesNotContainKey("SPRING_DATASOURCE_PLATFORM");
+        assertThat(settings.trial()).containsEntry("NACOS_AUTH_ENABLE", "false");
+        assertThat(settings.trialHasLogins()).isFalse();
+    }
+
+    @Test
+    void aRollKeepsWhatOnlyAMemberWouldLose() throws Exception {
+        container.version = "2.3.2";
+        container.options.addAll(
+                List.of(
+                        "-Dnacos.naming.expireInstance=false",
+                        "-Dnacos.core.auth.enable.userAgentAuthWhite=true"));
+        ContainerSettings settings = container.read();
+        assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
+        assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
+                .contains("expireInstance\":\"false", "userAgentAuthWhite\":\"true")
+                .doesNotContain("param.check");
+    }
+
+    @Test
+    void nacos3GetsTheSettingsThatAnEarlierUpgradeWroteUnderItsOwnKeys() throws Exception {
+        container.options.add("-Dnacos.config.retention.days=7");
+        container.variables.putAll(container.read().nacos2());
+        container.options.remove("-Dnacos.config.retention.days=7");
+        container.version = "2.5.1";
+        ContainerSettings settings = container.read().forRelease("3.0.3");
+        assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
+        assertThat(settings.nacos2()).containsEntry("NACOS_AUTH_TOKEN", TOKEN);
+        assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
+                .contains(
+                        "retention.days\":\"7",
+                        "nacos.server.main.port",
+                        "\"nacos.server.contextPath\":\"/nacos",
+                        "auth.admin.enabled\":\"true")
+                .doesNotContain("\"server.port", "server.servlet.contextPath", PASSWORD);
+    }
+
+    @Test
+    void nacos3GetsOneSecretOnAllNodesIfLoginsAreOff() throws Exception {
+        container.version = "2.5.1";
+        container.options.remove("-Dnacos.core.auth.enabled=true");
+        container.variables.put("NACOS_AUTH_TOKEN", "");
+        Map<String, String> variables = container.read().forRelease("3.0.3").nacos2();
+        assertThat(Base64.getDecoder().decode(variables.get("NACOS_AUTH_TOKEN")))
+                .hasSizeGreaterThanOrEqualTo(32);
+        assertThat(variables).isEqualTo(container.read().forRelease("3.0.3").nacos2());
+        assertThat(variables.get("SPRING_APPLICATION_JSON"))
+                .contains("auth.console.enabled\":\"false");
+    }
+
+    @Test
     void embeddedStorageIsAFinding() throws Exception {
         container.options.add("-DembeddedStorage=true");
 
@@ -106,11 +170,11 @@ class ContainerSettingsTest {
         for (String version : List.of("1.4.2", "2.2.3", "3.0.0")) {
             container.version = version;
             assertThatIOException()
-                    .isThrownBy(container::nacos2Version)
+                    .isThrownBy(() -> ReleaseImages.require(container.nacosVersion(), Way.STAGED))
                     .withMessageContaining(version);
         }
         container.version = "2.5.1";
-        assertThat(container.nacos2Version()).isEqualTo("2.5.1");
+        assertThat(ReleaseImages.require(container.nacosVersion(), Way.STAGED)).isEqualTo("2.5.1");
     }
 
     @ParameterizedTest

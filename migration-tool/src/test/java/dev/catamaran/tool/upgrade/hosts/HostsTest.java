@@ -63,7 +63,8 @@ class HostsTest {
                                         HostsInit.node(
                                                 "10.0.0." + i + ":8848",
                                                 "ops@10.0.0." + i,
-                                                Facts.parse(facts)))
+                                                Facts.parse(facts),
+                                                "2"))
                         .collect(Collectors.joining());
         return "platform: hosts\nnacos2: n.tar.gz\ncompanion: 10.0.0.1:8858\nnodes:\n" + nodes;
     }
@@ -173,7 +174,7 @@ class HostsTest {
 
     private static NodeSettings settings(boolean logins, String secret, Setting... all) {
         return new NodeSettings(
-                logins, List.of(all), List.of(), Map.of("token secret", secret), List.of());
+                logins, List.of(all), List.of(), Map.of("token secret", secret), List.of(), false);
     }
 
     @Test

@@ -1,0 +1,50 @@
+package dev.catamaran.tool.companion;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.registry.settings.DerivedIdentity;
+import dev.catamaran.registry.settings.NacosProperties;
+import java.util.List;
+import java.util.Map;
+
+/** Turns the settings of Nacos 2.x into those that give 3.x the same address and logins. Pure. */
+public final class Nacos3Settings {
+    public static final String PORT = "nacos.server.main.port";
+    public static final String CONTEXT_PATH = "nacos.server.contextPath";
+    private static final String AUTH = "nacos.core.auth.";
+
+    private Nacos3Settings() {}
+
+    /** Changes settings that have {@code server.port}. */
+    static void convert(Map<String, String> settings) {
+        // 3.x runs the console as a second web server, which would take the old keys too
+        settings.put(PORT, requireNonNull(settings.remove("server.port")));
+        String path = requireNonNull(settings.remove(CompanionSettings.CONTEXT_PATH));
+        settings.put(CONTEXT_PATH, path);
+        settings.put("nacos.console.remote.server.context-path", path);
+        for (String api : List.of("admin", "console")) {
+            settings.put(
+                    AUTH + api + ".enabled", requireNonNull(settings.get(NacosProperties.LOGINS)));
+            // operators' scripts, and the 2.x servers during the roll, call the old routes
+            settings.putIfAbsent("nacos.core.api.compatibility." + api + ".enabled", "true");
+        }
+        // 3.x does not start without these, even with logins off, and all nodes need the same
+        byte[] shared =
+                (settings.get("db.user.0") + "\n" + settings.get("db.password.0")).getBytes(UTF_8);
+        if (settings.getOrDefault(CompanionSettings.SECRET, "").isEmpty()) {
+            settings.put(CompanionSettings.SECRET, DerivedIdentity.hmac(shared, "token secret"));
+        }
+        if (settings.getOrDefault(CompanionSettings.IDENTITY_VALUE, "").isEmpty()) {
+            settings.put(CompanionSettings.IDENTITY_KEY, DerivedIdentity.KEY);
+            settings.put(CompanionSettings.IDENTITY_VALUE, DerivedIdentity.value(shared));
+        }
+    }
+
+    /**
+     * What keeps a trial from taking the console's port, and from copying the default namespace.
+     */
+    public static Map<String, String> forTrial() {
+        return Map.of("nacos.console.port", "0", "nacos.config.namespace.compatible.mode", "false");
+    }
+}

@@ -1,0 +1,94 @@
+package dev.catamaran.tool.live.nacos;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The persistent instances in one of the two stores of Nacos 2.0.2 to 2.1, whether or not the
+ * server answers its clients from that store.
+ */
+public record StoreApi(Transport transport, boolean of2x) {
+
+    private static final String INSTANCE = "/v1/ns/upgrade/ops/instance";
+
+    /**
+     * The instances of a service.
+     *
+     * @param known instances that it may have. No list shows a disabled one, so each is asked for
+     */
+    public List<InstanceRecord> list(ServiceKey service, Collection<InstanceRecord> known)
+            throws IOException {
+        List<InstanceRecord> found =
+                new ArrayList<>(
+                        instances()
+                                .list(
+                                        service,
+                                        inStore(
+                                                ServerCall.get(INSTANCE + "/list")
+                                                        .grouped(service))));
+        found.removeIf(InstanceRecord::ephemeral);
+        Set<InstanceKey> listed =
+                found.stream().map(InstanceRecord::key).collect(Collectors.toSet());
+        for (InstanceRecord instance : known) {
+            if (!listed.contains(instance.key())) {
+                unlisted(instance).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    private Optional<InstanceRecord> unlisted(InstanceRecord instance) throws IOException {
+        ServerReply reply = transport.send(inStore(instances().call("GET", INSTANCE, instance)));
+        if (reply.status() == 404
+                || (reply.status() == 500
+                        && reply.text().matches("(?s).*no (service|ips|matched ip) .*"))) {
+            return Optional.empty();
+        }
+        JsonNode json = reply.json();
+        Map<String, String> metadata = new TreeMap<>();
+        json.path("metadata").forEachEntry((name, value) -> metadata.put(name, value.asString("")));
+        return Optional.of(
+                InstanceRecord.persistent(
+                        instance.key(), json.path("weight").asDouble(1), false, metadata));
+    }
+
+    public void put(InstanceRecord instance) throws IOException {
+        instances()
+                .send(
+                        inStore(
+                                instances()
+                                        .withFields("POST", INSTANCE, instance, instance.enabled())
+                                        .inQuery("healthy", Boolean.toString(instance.healthy()))));
+    }
+
+    public void remove(InstanceKey key) throws IOException {
+        instances()
+                .send(
+                        inStore(
+                                instances()
+                                        .call(
+                                                "DELETE",
+                                                INSTANCE,
+                                                InstanceRecord.persistent(
+                                                        key, 1, true, Map.of()))));
+    }
+
+    private Instances instances() {
+        return new Instances(transport);
+    }
+
+    private ServerCall inStore(ServerCall call) {
+        return call.inQuery("ver", of2x ? "v2" : "v1");
+    }
+}

@@ -1,0 +1,274 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.plan.PathPlanner;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.UndoPlan;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Swaps the Nacos server of one node for another release, forwards or back. The later release works
+ * on a copy of the data, so the earlier one can return to files that it can read. What a swap does
+ * next follows from what answers, so it can be entered again at any point.
+ */
+record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step step) {
+
+    /** The mark with the time at which a single server was told to stop. */
+    private static final String STOPPED_AT = "stopped at";
+
+    /** Marks that the records of a single server were saved before its stop. */
+    private static final String CARRYING = "carrying";
+
+    /** One of the two servers. */
+    private record Server(
+            String title, Predicate<NodeState> runs, CommandName start, CommandName stop) {}
+
+    private Server old() {
+        String release = job.mark(JobProgress.FROM).orElse(step.from());
+        return new Server(
+                release.isEmpty() ? "the old server" : "Nacos " + release,
+                node -> node.runsBefore(step.to()),
+                CommandName.START_OLD,
+                CommandName.STOP_OLD);
+    }
+
+    private Server next() {
+        return new Server(
+                "Nacos " + step.to(),
+                node -> node.runsAtLeast(step.to()),
+                CommandName.START_NEW,
+                CommandName.STOP_NEW);
+    }
+
+    private Server leaving() {
+        return step.swapsForward() ? old() : next();
+    }
+
+    private Server coming() {
+        return step.swapsForward() ? next() : old();
+    }
+
+    private boolean isSingle() {
+        return observer.file().way() == Way.SINGLE;
+    }
+
+    /** Takes the step, and returns what its summary should add. */
+    String run() throws IOException, StepFailedException, InterruptedException {
+        if (job.mark(JobProgress.NODE).isEmpty() && !chooseNode()) {
+            return "";
+        }
+        String node = job.mark(JobProgress.NODE).orElseThrow();
+        watcher.expect(new Expectation(Optional.of(node), Duration.ZERO));
+        gate.takeBaselineFromAnyNode();
+        // the server may have been started again since an earlier run stopped it
+        NodeState now =
+                observer.awaitState(
+                                "every node to be ready",
+                                cluster ->
+                                        leaving().runs().test(cluster.node(node))
+                                                ? obstacles(cluster, node)
+                                                : List.of())
+                        .node(node);
+        if (leaving().runs().test(now)) {
+            job.forgetCommands(node);
+            job.clearMark(JobProgress.ANSWERED);
+            job.clearMark(STOPPED_AT);
+            prepareStop(node, now);
+        } else if (now.runs(Software.NONE) && job.mark(JobProgress.ANSWERED).isPresent()) {
+            job.forget(List.of(coming().start()), node);
+        }
+        ExpiryPause pause = new ExpiryPause(observer, job);
+        if (!isSingle()) {
+            pause.beginForCluster();
+        }
+        if (!coming().runs().test(now)) {
+            job.once(CommandName.BEFORE_NODE, node);
+            if (isSingle() && job.mark(STOPPED_AT).isEmpty()) {
+                saveRecords(node);
+                job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
+            }
+            stop(leaving(), node);
+            if (step.swapsForward()) {
+                job.once(CommandName.PREPARE_NEW, node);
+            } else if (job.mark(CARRYING).isPresent()) {
+                // the database of a server that could not be read may be the fault
+                job.once(CommandName.RETURN_DERBY, node);
+            }
+            start(coming(), node);
+        }
+        job.setMark(JobProgress.ANSWERED, "yes");
+        watcher.follow(coming().start(), node);
+        gate.awaitReady(step);
+        String summary =
+                job.mark(STOPPED_AT)
+                        .map(
+                                at ->
+                                        "; no server answered for %d s"
+                                                .formatted(
+                                                        (observer.ticker().nowMs()
+                                                                        - Long.parseLong(at)
+                                                                        + 999)
+                                                                / 1000))
+                        .orElse("");
+        if (step.kind() == Step.Kind.RETURN) {
+            // the old home has the lock of the job that stopped its server
+            observer.await(
+                    "the old lock to be removed",
+                    () -> {
+                        observer.cluster().remove(node, Canary.LOCK);
+                        return List.of();
+                    });
+            summary += job.mark(CARRYING).isPresent() ? carryBack(node) : "";
+        }
+        watcher.expect(Expectation.CALM);
+        gate.requireFingerprint();
+        gate.settle(step);
+        pause.endAndWatch();
+        return summary;
+    }
+
+    /** Returns false if no node is left to swap. */
+    private boolean chooseNode() throws IOException, StepFailedException, InterruptedException {
+        ClusterState cluster =
+                observer.awaitState(
+                        "every node to be ready",
+                        now -> obstacles(now, now.nextToReplace(leaving().runs()).orElse("")));
+        Optional<String> node = cluster.nextToReplace(leaving().runs());
+        if (node.isEmpty() || step.swapsForward()) {
+            gate.takeBaseline();
+        }
+        if (node.isPresent()) {
+            if (step.swapsForward()) {
+                job.setMark(JobProgress.FROM, cluster.node(node.get()).version());
+            }
+            job.setMark(JobProgress.NODE, node.get());
+        }
+        return node.isPresent();
+    }
+
+    /**
+     * The server that goes back may be the very reason for the rollback, so it need not be well.
+     */
+    private List<String> obstacles(ClusterState cluster, String node) {
+        return step.swapsForward() ? gate.unready(step, cluster) : cluster.unreadyBesides(node);
+    }
+
+    private void prepareStop(String node, NodeState now)
+            throws IOException, StepFailedException, InterruptedException {
+        if (!step.swapsForward()) {
+            return;
+        }
+        if (!isSingle()
+                && PathPlanner.changesRocksDb(
+                        now.release().orElseThrow(),
+                        MemberVersion.parse(step.to()).orElseThrow())) {
+            // a snapshot drops the log only up to the one before it
+            for (int i = 0; i < 2; i++) {
+                observer.await(
+                        node + " to shorten its raft logs",
+                        () -> {
+                            observer.cluster().swaps().takeSnapshots(node);
+                            return List.of();
+                        });
+            }
+        }
+        job.once(CommandName.BACKUP_RUNNING, node);
+    }
+
+    /** For the way back, and for Nacos 1.3.1 and 1.3.2, whose files lack the records. */
+    private void saveRecords(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        try {
+            job.store()
+                    .saveCarried(
+                            step.swapsForward()
+                                    ? observer.inventory(node).records()
+                                    : observer.cluster().inventory(node).records(),
+                            node);
+            job.setMark(CARRYING, "yes");
+        } catch (IOException unreadable) {
+            if (step.swapsForward()) {
+                throw unreadable;
+            }
+            observer.log()
+                    .accept(
+                            "  %s cannot be read, so the persistent writes since the upgrade stay in its home: %s"
+                                    .formatted(next().title(), unreadable.getMessage()));
+        }
+    }
+
+    /** Gives the old server what was written to the new one. */
+    private String carryBack(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        RegistryTable wanted = job.store().carried();
+        RegistryTable now = observer.inventory(node).records();
+        RecordChanges instances = RecordChanges.ofInstances(now, wanted);
+        RecordChanges settings = RecordChanges.ofSettings(now, wanted);
+        observer.await(
+                node + " to take the records",
+                () -> {
+                    observer.cluster().swaps().write(node, instances);
+                    observer.cluster().swaps().write(node, settings);
+                    return List.of();
+                });
+        job.clearMark(CARRYING);
+        return "; %d records were carried back".formatted(instances.size() + settings.size());
+    }
+
+    private void stop(Server server, String node)
+            throws IOException, StepFailedException, InterruptedException {
+        job.stop(server.stop(), node, server.title(), server.runs());
+    }
+
+    private void start(Server server, String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer.Check answers = job.answersAs(server.title(), server.runs(), node);
+        job.start(server.start(), server.stop(), node, answers);
+        watcher.follow(server.start(), node);
+        job.awaitStart(server.start(), node, answers);
+    }
+
+    /** Takes a forward step back. */
+    Undo.Result undo(String node, Consumer<String> announce)
+            throws IOException, StepFailedException, InterruptedException {
+        if (!job.hasRun(CommandName.STOP_NEW, node)) {
+            Optional<String> obstacle =
+                    UndoPlan.obstacleToSwap(
+                            observer.state(),
+                            node,
+                            step,
+                            job.mark(JobProgress.ANSWERED).isPresent());
+            if (obstacle.isPresent()) {
+                return new Undo.Result(false, "The step was not undone: " + obstacle.get() + ".");
+            }
+        }
+        announce.accept("stopping " + next().title() + " at " + node);
+        watcher.expect(new Expectation(Optional.of(node), Duration.ZERO));
+        ExpiryPause pause = new ExpiryPause(observer, job);
+        if (!isSingle()) {
+            pause.beginForCluster();
+        }
+        stop(next(), node);
+        start(old(), node);
+        gate.awaitReady(step);
+        watcher.expect(Expectation.CALM);
+        gate.settle(step);
+        pause.end();
+        job.once(CommandName.AFTER_NODE, node);
+        return new Undo.Result(
+                true, "The step was undone: %s runs %s again.".formatted(node, old().title()));
+    }
+}

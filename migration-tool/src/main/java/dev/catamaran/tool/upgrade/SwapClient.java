@@ -1,0 +1,41 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import java.io.IOException;
+import java.util.List;
+
+/** The calls to Nacos servers that only the rolling and the single way need. */
+public interface SwapClient {
+
+    /** For a server of 2.0.2 to 2.1. */
+    Stores stores(String address) throws IOException;
+
+    /**
+     * The persistent instances in one store of such a server, whether or not it serves from it.
+     *
+     * @param known records that may be there; a disabled instance is found only by its key
+     */
+    RegistryTable store(String address, boolean of2x, RegistryTable known) throws IOException;
+
+    /** Writes instances to the 2.x store, whether or not the server serves from it. */
+    void writeTo2xStore(String address, RecordChanges changes) throws IOException;
+
+    void closeDoubleWrite(String address) throws IOException;
+
+    /** Writes as a client does. */
+    void write(String address, RecordChanges changes) throws IOException;
+
+    /** Has a server take a snapshot of each of its raft groups. */
+    void takeSnapshots(String address) throws IOException;
+
+    /** How many gRPC connections of clients a server holds. */
+    int connections(String address) throws IOException;
+
+    /** Asks the busiest servers to send clients to the idlest. */
+    void rebalance(String address) throws IOException;
+
+    /** The configs that differ between the namespaces that Nacos 3.x merges. */
+    List<String> namespaceConflicts(String address) throws IOException;
+}

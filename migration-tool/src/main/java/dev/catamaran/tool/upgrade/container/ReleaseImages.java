@@ -1,0 +1,88 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The Nacos images of an upgrade file.
+ *
+ * @param releases the release in each image, the target last
+ */
+public record ReleaseImages(Map<String, String> releases) {
+    /** The images that a file names, the target last. */
+    public static List<String> named(List<String> via, String target) {
+        return Stream.concat(via.stream().filter(image -> !image.equals(target)), Stream.of(target))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Fails unless a release can be the target of this way; the planner judges those of the others.
+     */
+    public static String require(String release, Way way) throws IOException {
+        if (way == Way.STAGED && !release.matches("2\\.[3-9]\\..*")) {
+            throw new IOException("it holds Nacos " + release);
+        }
+        return release;
+    }
+
+    /** What to do about an image that cannot be used. */
+    public static String remedy(Way way) {
+        return way == Way.STAGED ? "name an image of Nacos 2.3 to 2.5" : "name an image of Nacos";
+    }
+
+    public List<String> versions() {
+        return List.copyOf(releases.values());
+    }
+
+    public String target() {
+        return versions().get(releases.size() - 1);
+    }
+
+    /** The value for {@code schema --to}. Nacos 3.0 needs no table that 2.5 lacks. */
+    public String schemaVersion() {
+        return target().startsWith("3.") ? "2.5" : target();
+    }
+
+    /** The image of a release; of two, the later in the file. */
+    public Optional<String> imageOf(String release) {
+        return releases.keySet().stream()
+                .filter(image -> release.equals(releases.get(image)))
+                .reduce((first, second) -> second);
+    }
+
+    public String requireImageOf(String release) throws IOException {
+        return imageOf(release)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "no image of the file holds Nacos %s. Name one again, or plan anew with --take-over"
+                                                .formatted(release)));
+    }
+
+    /** The arguments of {@code catamaran} for the part of a swap that changes the data. */
+    public static List<String> dataVerb(CommandName name, Step step, Way way, String address) {
+        String action =
+                switch (name) {
+                    case PREPARE_NEW -> "set-aside";
+                    case RETURN_DERBY -> "return-derby";
+                    case START_OLD -> "put-back";
+                    default -> throw new IllegalArgumentException(name + " changes no data");
+                };
+        return Stream.concat(
+                        Stream.of(
+                                "upgrade",
+                                "home",
+                                action,
+                                ContainerShell.HOME,
+                                "--release=" + step.to()),
+                        Stream.of("--address=" + address).filter(option -> way == Way.SINGLE))
+                .toList();
+    }
+}

@@ -1,0 +1,156 @@
+package dev.catamaran.tool.upgrade.home;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.registry.convert.Conversion;
+import dev.catamaran.registry.convert.Converted;
+import dev.catamaran.registry.convert.Loss;
+import dev.catamaran.registry.convert.V2Service;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.registry.v1.BatchRequests;
+import dev.catamaran.registry.v1.LegacyDatum;
+import dev.catamaran.registry.v1.LegacyKey;
+import dev.catamaran.registry.v2.GroupPayloads;
+import dev.catamaran.registry.v2.SnapshotArchive;
+import dev.catamaran.registry.v2.SnapshotBodies;
+import dev.catamaran.tool.companion.SuccessorSettings;
+import dev.catamaran.tool.derby.DerbyColumns;
+import dev.catamaran.tool.home.HomeFinding;
+import dev.catamaran.tool.home.HomeInspector;
+import dev.catamaran.tool.home.HomeRecords;
+import dev.catamaran.tool.home.StackRecords;
+import dev.catamaran.tool.jraftdisk.FirstSnapshot;
+import dev.catamaran.tool.jraftdisk.GroupFolder;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.records.RecordSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts a copy of a standalone server's data for Nacos 2.5. That release reads neither the
+ * records of 1.x nor raft groups under another address, so the records become new snapshots.
+ */
+public final class StandaloneData {
+    private StandaloneData() {}
+
+    /**
+     * Fills a folder with what the old server keeps in another, which is only read.
+     *
+     * @param served the records that the old server showed; asked only if its files lack them
+     * @return how many instances were written
+     */
+    public static int convert(Path old, Path data, int port, Served served)
+            throws IOException, Refusal {
+        Files.createDirectories(data);
+        Path derby = old.resolve(DataCopy.DERBY);
+        if (Files.isDirectory(derby)) {
+            DataCopy.tree(derby, data.resolve(DataCopy.DERBY));
+            DerbyColumns.add(data.resolve(DataCopy.DERBY));
+        }
+        Optional<HomeRecords> stored = inspect(old);
+        RecordSet records = records(stored, served);
+        List<V2Service> services = new ArrayList<>();
+        for (ServiceEntry entry : records.table().entries().values()) {
+            Converted<V2Service> converted = Conversion.toV2(entry);
+            for (Loss loss : converted.losses().blocking()) {
+                throw new Refusal(
+                        "Nacos 2.x cannot hold %s: %s. %s"
+                                .formatted(loss.key(), loss.what(), loss.advice()));
+            }
+            converted.value().ifPresent(services::add);
+        }
+        List<InstanceRecord> instances =
+                services.stream().flatMap(one -> one.instances().values().stream()).toList();
+        long now = System.currentTimeMillis();
+        Groups groups =
+                new Groups(
+                        data.resolve(GroupFolder.RAFT),
+                        SuccessorSettings.STANDALONE_IP + ":" + (port - Member.RAFT_OFFSET));
+        groups.write(
+                GroupPayloads.INSTANCES,
+                SnapshotArchive.INSTANCES,
+                SnapshotBodies.encodeInstances(instances));
+        groups.write(
+                GroupPayloads.SERVICE_METADATA,
+                SnapshotArchive.SERVICE_METADATA,
+                SnapshotBodies.encodeServices(
+                        services.stream().map(V2Service::entry).toList(), now));
+        groups.write(
+                GroupPayloads.INSTANCE_METADATA,
+                SnapshotArchive.INSTANCE_METADATA,
+                SnapshotBodies.encodeOverrides(records.overrides().values(), now));
+        Optional<String> switches =
+                stored.flatMap(
+                        home ->
+                                home.legacy()
+                                        .flatMap(StackRecords::switches)
+                                        .or(() -> home.jraft().flatMap(StackRecords::switches)));
+        if (switches.isPresent()) {
+            groups.writeSwitches(switches.get());
+        }
+        return instances.size();
+    }
+
+    /** Supplies the records that the old server showed before its stop. */
+    @FunctionalInterface
+    public interface Served {
+        RecordSet read() throws IOException;
+    }
+
+    /** Empty for a server that has never stored a record. */
+    private static Optional<HomeRecords> inspect(Path old) throws IOException {
+        if (!Files.isDirectory(old.resolve("naming"))
+                && !Files.isDirectory(old.resolve("protocol"))) {
+            return Optional.empty();
+        }
+        try (HomeInspector inspector = HomeInspector.open(Optional.empty())) {
+            HomeInspector.Answer answer = inspector.inspect(old);
+            if (answer instanceof HomeInspector.Answer.NoHome none) {
+                throw new IOException(none.finding().where() + ": " + none.finding().what());
+            }
+            return Optional.of(((HomeInspector.Answer.Inspected) answer).inspection().records());
+        }
+    }
+
+    private static RecordSet records(Optional<HomeRecords> stored, Served served)
+            throws IOException, Refusal {
+        if (stored.isEmpty()) {
+            return RecordSet.EMPTY;
+        }
+        HomeRecords home = stored.get();
+        // a standalone server of 2.x always serves from its 2.x store
+        Optional<StackRecords> stack = home.jraft().or(home::legacy);
+        if (stack.filter(StackRecords::lossy).isPresent()) {
+            return served.read();
+        }
+        for (HomeFinding finding : home.findings()) {
+            if (finding.blocks()) {
+                throw new Refusal(
+                        "%s: %s. %s".formatted(finding.where(), finding.what(), finding.todo()));
+            }
+        }
+        return stack.map(StackRecords::records).orElse(RecordSet.EMPTY);
+    }
+
+    private record Groups(Path raft, String voter) {
+        void write(String group, SnapshotArchive kind, byte[] body) throws IOException {
+            FirstSnapshot.write(new GroupFolder(raft.resolve(group)), voter, kind, kind.pack(body));
+        }
+
+        void writeSwitches(String json) throws IOException {
+            byte[] datum = new LegacyDatum(LegacyKey.SWITCH_KEY, 0, json).encode().getBytes(UTF_8);
+            FirstSnapshot.write(
+                    new GroupFolder(raft.resolve(BatchRequests.GROUP)),
+                    voter,
+                    SnapshotArchive.KEY_VALUES,
+                    SnapshotArchive.KEY_VALUES.packFiles(Map.of(LegacyKey.SWITCH_KEY, datum)));
+        }
+    }
+}

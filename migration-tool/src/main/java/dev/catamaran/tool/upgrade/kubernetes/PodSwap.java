@@ -1,0 +1,148 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Swaps the Nacos release of one pod, by changing the template and deleting that pod. Where a claim
+ * keeps the data, an idle pod comes in between, in which the data is copied. Without one, the next
+ * server starts empty and takes the records from the leader. Every command can be repeated.
+ */
+record PodSwap(
+        StatefulSetControl set, PodControl pods, ContainerSettings settings, ReleaseImages images) {
+    /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
+    private static final int STOP_SECONDS = 3;
+
+    /** A template, and the name of its Secret. */
+    private record Template(PodTemplates.WithSecret pod, String secret) {
+        boolean made(Pod other) {
+            return other.digest().equals(PodTemplates.digest(pod.template()));
+        }
+    }
+
+    private PodTemplates templates() {
+        return set.templates();
+    }
+
+    private boolean keepsData() {
+        return templates().workload().keepsData();
+    }
+
+    String secretName() {
+        return templates().names().settingsOf(templates().target().nacos2Image());
+    }
+
+    private Template of(String release) throws IOException {
+        return new Template(
+                templates().release(settings, images.requireImageOf(release), release),
+                secretName());
+    }
+
+    private Template earlier(Step step) throws IOException {
+        return images.imageOf(step.from()).isPresent()
+                ? of(step.from())
+                : new Template(
+                        new PodTemplates.WithSecret(
+                                (ObjectNode) templates().workload().template(), Map.of()),
+                        templates().names().servers());
+    }
+
+    private Template idle() {
+        return new Template(templates().idle(), templates().names().servers());
+    }
+
+    /**
+     * Runs a command of a swap.
+     *
+     * @param records what a single server showed before its stop
+     */
+    void run(CommandName name, String address, Step step, Way way, Path records)
+            throws IOException, InterruptedException {
+        String pod = Kubernetes.pod(address);
+        switch (name) {
+            case STOP_OLD, STOP_NEW -> {
+                set.prepare();
+                // it would take a pod that is being replaced off the member list
+                pods.signalPeerFinders("STOP");
+                Template next = name == CommandName.STOP_OLD ? of(step.to()) : earlier(step);
+                replace(pod, keepsData() ? idle() : next);
+            }
+            case PREPARE_NEW, RETURN_DERBY ->
+                    onClaim(
+                            pod,
+                            ReleaseImages.dataVerb(name, step, way, address),
+                            Optional.of(records).filter(file -> way == Way.SINGLE));
+            case START_NEW -> start(pod, of(step.to()));
+            case START_OLD -> {
+                onClaim(pod, ReleaseImages.dataVerb(name, step, way, address), Optional.empty());
+                start(pod, earlier(step));
+                Template later = of(step.to());
+                if (pods.all().stream().anyMatch(later::made)) {
+                    // a deleted pod of the later release must return as such, to read its data
+                    set.use(later.pod(), later.secret());
+                }
+            }
+            default -> throw new IllegalArgumentException(name + " is no command of a swap");
+        }
+    }
+
+    private void start(String pod, Template template) throws IOException, InterruptedException {
+        replace(pod, template);
+        set.waiter().forPod(pod, one -> !one.ip().isEmpty() && !one.isStuck());
+    }
+
+    private void onClaim(String pod, List<String> verb, Optional<Path> input)
+            throws IOException, InterruptedException {
+        if (keepsData()) {
+            replace(pod, idle());
+            set.waiter().forPod(pod, Pod::isRunning);
+            String script =
+                    verb.stream()
+                            .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                            .collect(Collectors.joining(" ", "catamaran ", ""));
+            // the verb reads its input only for Nacos 1.3, and the sender must not be cut off
+            set.api()
+                    .exec(
+                            pod,
+                            templates().workload().container(),
+                            input.isEmpty()
+                                    ? script
+                                    : "cat >/tmp/records && " + script + " </tmp/records",
+                            input,
+                            OutputStream.nullOutputStream());
+        }
+    }
+
+    private void replace(String name, Template template) throws IOException, InterruptedException {
+        while (true) {
+            Pod pod = set.waiter().forPod(name, one -> !one.isDeleted());
+            if (template.made(pod)) {
+                return;
+            }
+            set.use(template.pod(), template.secret());
+            set.api().delete(pod, idle().made(pod) ? 1 : STOP_SECONDS);
+        }
+    }
+
+    /** The release of the file that this pod runs; empty for the operator's own. */
+    Optional<String> releaseOf(Pod pod) throws IOException {
+        for (String release : images.versions()) {
+            if (of(release).made(pod)) {
+                return Optional.of(release);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,160 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.ClusterRecord;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.Detection;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.RegistryWriter;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.StoreApi;
+import dev.catamaran.tool.live.reading.LiveRegistry;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.SwapClient;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** The calls of the rolling and the single way, over HTTP. */
+record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient {
+
+    private static final int PARALLEL = 8;
+
+    private static final String COPY_AUTHOR = "nacos_namespace_migrate";
+
+    private LiveServer server(String address) {
+        return nodes.apply(address).server();
+    }
+
+    private ServerApi api(String address) throws IOException {
+        return nodes.apply(address).api();
+    }
+
+    private ServerApi.Upgrade metrics(String address) throws IOException {
+        return api(address)
+                .upgrade()
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        address + " does not tell from which store it serves"));
+    }
+
+    @Override
+    public Stores stores(String address) throws IOException {
+        // the metrics of 2.1 say that the double write is on even where it never was
+        return new Stores(
+                metrics(address).upgraded(),
+                !"false".equals(api(address).switches().get("doubleWriteEnabled")));
+    }
+
+    @Override
+    public RegistryTable store(String address, boolean of2x, RegistryTable known)
+            throws IOException {
+        ServerApi.Upgrade metrics = metrics(address);
+        Set<ServiceKey> services = new TreeSet<>(known.entries().keySet());
+        services.addAll(LiveRegistry.connect(server(address), Set.of(), PARALLEL).serviceKeys());
+        (of2x ? metrics.onlyV2() : metrics.onlyV1())
+                .forEach(name -> services.add(ServiceKey.parse(name)));
+        services.removeIf(key -> key.group().equals(Canary.GROUP));
+        StoreApi store = new StoreApi(server(address)::once, of2x);
+        RegistryTable table = RegistryTable.EMPTY;
+        for (List<InstanceRecord> instances :
+                Parallel.map(
+                        List.copyOf(services),
+                        PARALLEL,
+                        key ->
+                                store.list(
+                                        key,
+                                        known.entry(key)
+                                                .map(entry -> entry.instances().values())
+                                                .orElse(List.of())))) {
+            for (InstanceRecord instance : instances) {
+                table = table.with(instance);
+            }
+        }
+        return table;
+    }
+
+    @Override
+    public void writeTo2xStore(String address, RecordChanges changes) throws IOException {
+        StoreApi store = new StoreApi(server(address)::call, true);
+        // first, because an instance that moves to another cluster keeps its address
+        for (InstanceKey key : changes.removals()) {
+            store.remove(key);
+        }
+        for (InstanceRecord instance : changes.instances()) {
+            store.put(instance);
+        }
+    }
+
+    @Override
+    public void closeDoubleWrite(String address) throws IOException {
+        api(address).closeDoubleWrite();
+    }
+
+    @Override
+    public void write(String address, RecordChanges changes) throws IOException {
+        RegistryWriter writer = new RegistryWriter(server(address), Detection.of(server(address)));
+        for (InstanceKey key : changes.removals()) {
+            writer.remove(key);
+        }
+        for (InstanceRecord instance : changes.instances()) {
+            writer.put(instance);
+        }
+        for (ServiceRecord service : changes.services()) {
+            writer.put(service, true);
+        }
+        for (ClusterRecord cluster : changes.clusters()) {
+            writer.put(cluster);
+        }
+    }
+
+    @Override
+    public void takeSnapshots(String address) throws IOException {
+        Member member = Member.parse(address).orElseThrow();
+        nodes.apply(address)
+                .cluster()
+                .requestSnapshots(member.host() + ":" + (member.port() - Member.RAFT_OFFSET));
+    }
+
+    @Override
+    public int connections(String address) throws IOException {
+        return api(address).connections().size();
+    }
+
+    @Override
+    public void rebalance(String address) throws IOException {
+        api(address).rebalance();
+    }
+
+    @Override
+    public List<String> namespaceConflicts(String address) throws IOException {
+        ConfigClient configs = new ConfigClient(server(address), Detection.of(server(address)));
+        Map<ConfigKey, String> unnamed = configs.list("");
+        List<String> conflicts = new ArrayList<>();
+        for (Map.Entry<ConfigKey, String> named : configs.list(ConfigKey.PUBLIC).entrySet()) {
+            ConfigKey key = named.getKey();
+            String md5 =
+                    unnamed.getOrDefault(
+                            new ConfigKey("", key.group(), key.dataId()), named.getValue());
+            // Nacos 3.x brings its own copies up to date, such as those of a step that was undone
+            if (!md5.equals(named.getValue()) && !configs.lastAuthor(key).equals(COPY_AUTHOR)) {
+                conflicts.add(key.group() + "/" + key.dataId());
+            }
+        }
+        return conflicts;
+    }
+}

@@ -1,0 +1,187 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the rolling and the single way add to a {@link SimulatedCluster}. */
+final class SimulatedSwaps implements SwapClient {
+    private final SimulatedCluster cluster;
+
+    List<String> releases = List.of();
+    List<Client> clients = List.of();
+    Stores stores = Stores.CLOSED;
+
+    /** The store from which the cluster does not serve. */
+    RegistryTable unused = RegistryTable.EMPTY;
+
+    /** What had been acknowledged when a store or a home was left. */
+    RegistryTable left = RegistryTable.EMPTY;
+
+    /** Its servers never open their port. */
+    String hangingRelease = "";
+
+    int rebalances;
+
+    /** A node's data before it was copied for a later release. */
+    private record Home(String release, RegistryTable records, String copiedFor) {}
+
+    private final Map<String, Home> homes = new HashMap<>();
+
+    SimulatedSwaps(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    private static Software software(String release) {
+        return Software.valueOf("NACOS_" + release.charAt(0));
+    }
+
+    void begin(String release, String... supplied) {
+        releases = List.of(supplied);
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            machine.version = release;
+            machine.process = software(release);
+            machine.hasMemberState = true;
+        }
+    }
+
+    void apply(CommandName name, SimulatedCluster.Machine machine, Step step) {
+        boolean single = cluster.machines.size() == 1;
+        Home home = homes.get(machine.address);
+        switch (name) {
+            case STOP_OLD, STOP_NEW -> {
+                cluster.forbid(!single && !stores.isClosed(), "a stop during the double write");
+                cluster.forbid(
+                        machine.process != Software.NONE
+                                && machine.version.equals(step.to())
+                                        != (name == CommandName.STOP_NEW),
+                        "the wrong server was stopped");
+                cluster.stop(machine);
+            }
+            case PREPARE_NEW ->
+                    homes.put(
+                            machine.address,
+                            new Home(step.from(), cluster.stopped(machine).records, step.to()));
+            case RETURN_DERBY -> cluster.stopped(machine);
+            case START_NEW -> {
+                cluster.forbid(
+                        home == null || !home.copiedFor().equals(step.to()),
+                        "a later release started without a copy");
+                start(machine, step.to());
+            }
+            case START_OLD -> {
+                if (single && home != null) {
+                    left = cluster.acknowledged;
+                    machine.records = home.records();
+                    cluster.acknowledged = home.records();
+                }
+                start(
+                        machine,
+                        home != null && home.copiedFor().equals(step.to())
+                                ? home.release()
+                                : machine.version);
+            }
+            default -> throw new AssertionError(name);
+        }
+    }
+
+    private void start(SimulatedCluster.Machine machine, String release) {
+        cluster.forbid(
+                cluster.machines.size() > 1 && cluster.storedChecks,
+                "a starting server expires instances");
+        cluster.stopped(machine).version = release;
+        machine.hangsAtStart = release.equals(hangingRelease);
+        cluster.launch(machine, software(release));
+    }
+
+    @Override
+    public Stores stores(String address) throws IOException {
+        cluster.reach(address);
+        return stores;
+    }
+
+    @Override
+    public RegistryTable store(String address, boolean of2x, RegistryTable known)
+            throws IOException {
+        cluster.reach(address);
+        return of2x == stores.servesFrom2x() ? cluster.acknowledged : unused;
+    }
+
+    @Override
+    public void writeTo2xStore(String address, RecordChanges changes) throws IOException {
+        if (stores.servesFrom2x()) {
+            write(address, changes);
+        } else {
+            cluster.reach(address);
+            cluster.change("a copy", () -> unused = changed(unused, changes));
+        }
+    }
+
+    @Override
+    public void write(String address, RecordChanges changes) throws IOException {
+        cluster.reach(address);
+        cluster.change(
+                "a write",
+                () -> {
+                    cluster.acknowledged = changed(cluster.acknowledged, changes);
+                    cluster.replicate();
+                });
+    }
+
+    private static RegistryTable changed(RegistryTable table, RecordChanges changes) {
+        RegistryTable result = table;
+        for (InstanceKey key : changes.removals()) {
+            result = result.without(key);
+        }
+        for (InstanceRecord instance : changes.instances()) {
+            result = result.with(instance);
+        }
+        return result;
+    }
+
+    @Override
+    public void closeDoubleWrite(String address) throws IOException {
+        cluster.reach(address);
+        cluster.change(
+                "the close",
+                () -> {
+                    if (!stores.servesFrom2x()) {
+                        left = cluster.acknowledged;
+                        cluster.acknowledged = unused;
+                        unused = left;
+                        cluster.replicate();
+                    }
+                    stores = Stores.CLOSED;
+                });
+    }
+
+    @Override
+    public void takeSnapshots(String address) throws IOException {
+        cluster.reach(address).snapshots++;
+    }
+
+    @Override
+    public int connections(String address) {
+        return rebalances > 0 ? 10 : cluster.machine(address) == cluster.leader ? 30 : 0;
+    }
+
+    @Override
+    public void rebalance(String address) {
+        rebalances++;
+    }
+
+    @Override
+    public List<String> namespaceConflicts(String address) {
+        return List.of();
+    }
+}

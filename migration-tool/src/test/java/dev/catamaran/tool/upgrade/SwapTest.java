@@ -1,0 +1,227 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.plan.Software;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.upgrade.Driver.Outcome;
+import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rolling and the single way, on simulated servers. */
+class SwapTest {
+    private static Simulation cluster(long seed, String release, String... supplied) {
+        Simulation simulation = new Simulation(seed);
+        simulation.cluster.swaps.begin(release, supplied);
+        return simulation;
+    }
+
+    private static Simulation single(long seed) {
+        Simulation simulation = new Simulation(new SimulatedCluster(seed, 1), "anna");
+        simulation.cluster.swaps.begin("1.4.2", "2.5.1");
+        return simulation;
+    }
+
+    private static Simulation on1xStore(long seed) {
+        Simulation simulation = cluster(seed, "2.0.4", "2.2.3", "2.3.2", "2.5.1");
+        simulation.cluster.swaps.stores = new Stores(false, true);
+        return simulation;
+    }
+
+    private static void assertEnds(
+            Simulation simulation, Result result, Outcome outcome, String release, String which) {
+        SimulatedCluster cluster = simulation.cluster;
+        assertThat(result.outcome()).as("%s: %s", which, result.message()).isEqualTo(outcome);
+        assertThat(cluster.violations).as(which).isEmpty();
+        assertThat(cluster.storedChecks).as(which).isTrue();
+        assertThat(cluster.machines)
+                .as(which)
+                .allSatisfy(
+                        machine -> {
+                            assertThat(machine.version).isEqualTo(release);
+                            assertThat(machine.getsTraffic).isTrue();
+                            assertThat(machine.records).isEqualTo(cluster.acknowledged);
+                        });
+    }
+
+    private static void assertHolds(Simulation simulation, RegistryTable wanted, String which) {
+        assertThat(RecordChanges.ofInstances(wanted, simulation.cluster.acknowledged).removals())
+                .as("%s: lost", which)
+                .isEmpty();
+    }
+
+    @Test
+    void aClusterOnIts1xStorePassesEveryHopAndLosesNoRecord() {
+        for (long seed = 0; seed < 8; seed++) {
+            Simulation simulation = on1xStore(seed);
+            Result result = simulation.upgrade();
+            assertEnds(simulation, result, Outcome.UPGRADED, "2.5.1", "seed " + seed);
+            assertThat(simulation.cluster.swaps.left.instanceCount()).isPositive();
+            assertHolds(simulation, simulation.cluster.swaps.left, "seed " + seed);
+            assertThat(
+                            result.progress().steps().stream()
+                                    .filter(Step::swapsForward)
+                                    .map(Step::to)
+                                    .distinct())
+                    .containsExactly("2.2.3", "2.3.2", "2.5.1");
+            assertThat(simulation.cluster.swaps.rebalances).isEqualTo(1);
+            assertThat(simulation.cluster.canaries).isEmpty();
+        }
+    }
+
+    @Test
+    void aRollGoesOnAfterAKillAtAnyChange() {
+        boolean killed = true;
+        // the later hops repeat the first
+        for (int change = 0; killed && change < 200; change += 2) {
+            Simulation simulation = on1xStore(change % 3);
+            killed = simulation.isKilledAt(change, simulation::upgrade);
+            assertEnds(
+                    simulation,
+                    simulation.upgrade(),
+                    Outcome.UPGRADED,
+                    "2.5.1",
+                    "change " + change);
+            assertHolds(simulation, simulation.cluster.swaps.left, "change " + change);
+        }
+        assertThat(killed).isTrue();
+    }
+
+    @Test
+    void aSingleServerGoesOnAfterAKillAtAnyChange() {
+        int change = 0;
+        for (Simulation simulation = single(0);
+                simulation.isKilledAt(change, simulation::upgrade);
+                simulation = single(++change)) {
+            Result result = simulation.upgrade();
+            assertEnds(simulation, result, Outcome.UPGRADED, "2.5.1", "change " + change);
+            assertThat(result.progress().done())
+                    .anyMatch(step -> step.summary().contains("no server answered for"));
+        }
+        assertThat(change).isGreaterThan(20);
+    }
+
+    @Test
+    void aSingleServerReturnsWithTheLaterWritesAfterAKillAtAnyChange() {
+        boolean killed = true;
+        for (int change = 0; killed; change++) {
+            Simulation simulation = single(change);
+            simulation.upgrade();
+            simulation.cluster.advance(30_000);
+            RegistryTable written = simulation.cluster.acknowledged;
+            List<Result> results = new ArrayList<>();
+            killed = simulation.isKilledAt(change, () -> results.add(simulation.rollback()));
+            assertEnds(
+                    simulation,
+                    killed ? simulation.rollback() : results.get(0),
+                    Outcome.ROLLED_BACK,
+                    "1.4.2",
+                    "change " + change);
+            assertHolds(simulation, written, "change " + change);
+        }
+    }
+
+    @Test
+    void aServerThatDoesNotStartIsUndone() {
+        for (Simulation simulation : List.of(single(1), cluster(1, "2.3.2", "2.5.1"))) {
+            String before = simulation.cluster.leader.version;
+            simulation.undoesHarm = true;
+            simulation.cluster.swaps.hangingRelease = "2.5.1";
+            assertEnds(simulation, simulation.upgrade(), Outcome.UNDONE, before, before);
+            simulation.cluster.swaps.hangingRelease = "";
+            assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "2.5.1", before);
+        }
+    }
+
+    @Test
+    void aServerThatEndsIsUndone() {
+        Simulation simulation = cluster(1, "2.3.2", "2.5.1");
+        simulation.undoesHarm = true;
+        simulation.cluster.hook = what -> simulation.cluster.machines.stream()
+                .filter(machine -> what.equals("pause") && machine.version.equals("2.5.1"))
+                .forEach(machine -> machine.process = Software.NONE);
+        Result result = simulation.upgrade();
+        assertEnds(simulation, result, Outcome.UNDONE, "2.3.2", "the undo");
+        assertThat(result.message()).contains("ended after start-new");
+    }
+
+    @Test void noStepWithoutAWayBackIsTakenUnconfirmed() {
+        Simulation open = on1xStore(1);
+        open.confirms = false;
+        assertThat(open.upgrade().outcome()).isEqualTo(Outcome.UNCONFIRMED);
+        assertThat(open.cluster.swaps.stores.isClosed()).isFalse();
+
+        Simulation roll = cluster(1, "2.3.2", "2.5.1");
+        roll.confirms = false;
+        assertThat(roll.upgrade().outcome()).isEqualTo(Outcome.UNCONFIRMED);
+        assertThat(roll.cluster.machines)
+                .extracting(machine -> machine.version)
+                .containsOnlyOnce("2.3.2");
+        assertEnds(roll, roll.rollback(), Outcome.ROLLED_BACK, "2.3.2", "the rollback");
+    }
+
+    @Test
+    void aFinishedRollHasNoWayBack() {
+        Simulation simulation = cluster(1, "2.3.2", "2.5.1");
+        simulation.upgrade();
+        assertThat(simulation.rollback().message()).contains("no server can go back");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.0.4, 2.5.1, hop-missing", "2.0.1, 2.5.1, no-way", "2.2.3, 2.3.2, no-way",
+                "2.4.3, 3.0.3, no-way",
+        "2.5.1, 2.5.1, no-way", "2.5.1, 3.1.0, untested-target", "2.5.1, 3.3.0, no-way",
+                "2.5.1, 3.2.0, clients-cut-off"
+    })
+    void aClosedWayIsRefusedBeforeAnyChange(String from, String to, String finding) {
+        Simulation simulation = cluster(1, from, to);
+        simulation.cluster.swaps.clients =
+                List.of(Client.of("10.1.1.1", "Nacos-Java-Client:v1.4.7", false));
+        Result result = simulation.upgrade();
+        assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(result.message()).contains(finding + ":");
+        assertThat(simulation.cluster.changes).isZero();
+    }
+
+    @Test
+    void theClientsThatATargetCutsOffAreNamedAndCanBeAccepted() {
+        Simulation simulation = cluster(1, "2.5.1", "3.2.0");
+        simulation.cluster.swaps.clients =
+                List.of(
+                        Client.of("10.1.1.1", "Nacos-Java-Client:v1.4.7", false),
+                        Client.of("10.1.1.2", "Nacos-Java-Client:v2.5.2", true));
+        assertThat(simulation.upgrade().message())
+                .contains("Nacos-Java-Client 1.4.7 over HTTP at 1 address: 10.1.1.1")
+                .doesNotContain("10.1.1.2");
+        simulation.accepted = Set.of("untested-target", "clients-cut-off");
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.2.0", "accepted");
+    }
+
+    @Test
+    void anInstanceThatOnlyTheUnusedStoreHasIsNamed() {
+        Simulation simulation = on1xStore(1);
+        simulation.cluster.swaps.stores = new Stores(true, true);
+        InstanceKey key =
+                new InstanceKey(
+                        ServiceKey.of("public", "G", "forgotten"), "127.0.0.9", 80, "DEFAULT");
+        simulation.cluster.swaps.unused =
+                RegistryTable.EMPTY.with(InstanceRecord.persistent(key, 1, true, new TreeMap<>()));
+        assertThat(simulation.upgrade().message()).contains("stores-differ", "forgotten");
+        assertThat(simulation.cluster.changes).isZero();
+    }
+}

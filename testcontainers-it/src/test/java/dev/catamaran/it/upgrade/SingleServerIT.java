@@ -1,0 +1,45 @@
+package dev.catamaran.it.upgrade;
+
+import static dev.catamaran.it.upgrade.HostsUpgradeIT.FORM_SIZE;
+import static dev.catamaran.it.upgrade.HostsUpgradeIT.stock;
+
+import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Suite;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The single way on a systemd host; see {@code docs/how-to/test-the-whole-upgrade.md}. */
+@InSuite(Suite.WHOLE_UPGRADE)
+@Tag("full")
+@Tag("alone")
+class SingleServerIT {
+    @Test
+    void from142OnDerby() throws IOException {
+        HostsRun.play(
+                "single-1.4.2",
+                stock("1.4.2", FORM_SIZE, "logins=file", "mode=standalone", "storage=derby"),
+                run -> play(run, "1.4.2"));
+    }
+
+    @Test
+    void from204OnMySql() throws IOException {
+        HostsRun.play(
+                "single-2.0.4",
+                stock("2.0.4", FORM_SIZE, "logins=file", "mode=standalone", "start=script"),
+                run -> {
+                    run.addGrpcApplications();
+                    play(run, "2.0.4");
+                });
+    }
+
+    private static void play(HostsRun run, String version) throws IOException {
+        String server = Hosts.SERVERS.get(0);
+        new SingleServerScenario(run, server, version)
+                .play(
+                        "--member=" + server,
+                        "--ssh=operator",
+                        "--ssh-config=" + run.hosts.sshConfig(),
+                        "--nacos2=" + HostsSupplies.archive("2.5.1"));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.catamaran.it.upgrade;
+
+import static dev.catamaran.it.upgrade.HostsDriver.FILE;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Takes a single server to 2.5 and back while applications write, and again while none does. */
+record SingleServerScenario(ClusterRun run, String server, String version) {
+    private static final String TARGET = "2.5.1";
+    private static final String PARTS = "--include=naming,configs,namespaces";
+
+    private static final String CALL =
+            """
+            call() { curl --noproxy '*' -fsSm 20 -H "Authorization: Bearer $token" -X "$1" "http://%1$s/nacos/v1/$2" "${@:3}"; }
+            token=$(curl --noproxy '*' -fsSm 20 http://%1$s/nacos/v1/auth/users/login -d 'username=nacos&password=%2$s' |
+                sed -E 's/.*"accessToken":"([^"]+)".*/\\1/')
+            config='tenant=shop&group=G&dataId=kept.yaml'
+            """;
+
+    private static final String SEED =
+            """
+            call POST console/namespaces -d 'customNamespaceId=shop&namespaceName=Shop&namespaceDesc=kept'
+            for value in first second third; do call POST cs/configs -d "$config&content=$value"; done
+            call POST cs/configs -H 'betaIps: 127.9.9.9' -d "$config&content=beta-value"
+            call POST ns/service -d 'namespaceId=shop&serviceName=db&protectThreshold=0.5&metadata=team=a'
+            call POST ns/instance -d 'namespaceId=shop&serviceName=db&ip=127.22.0.1&port=3306&ephemeral=false&weight=7&metadata=role=main'
+            sleep 1
+            call POST ns/instance -d 'namespaceId=shop&serviceName=db&ip=127.22.0.2&port=3306&ephemeral=false&enabled=false'
+            call PUT ns/operator/switches -d 'entry=clientBeatInterval&value=4000'
+            """;
+
+    /** What verify does not cover. The driver's gate compares the switches. */
+    private static final String READ =
+            """
+            call GET "cs/history?search=accurate&$config" | grep -o '"opType":"[IU]' | wc -l
+            call GET "cs/configs?beta=true&$config" | grep -o '"content":"[^"]*"'
+            call GET 'auth/users?search=accurate&pageNo=1&pageSize=9' | grep -o '"username":"[^"]*"' | sort
+            call GET 'auth/permissions?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
+            """;
+
+    private String shell(String script) throws IOException {
+        return Hosts.execute(
+                run.asOperator(
+                        List.of("bash", "-ec", CALL.formatted(server, Logins.PASSWORD) + script)));
+    }
+
+    /** Plays it, with these options of {@code upgrade init}. */
+    void play(String... options) throws IOException {
+        shell(SEED);
+        String kept = shell(READ);
+        run.softly
+                .assertThat(kept)
+                .contains("beta-value", Logins.APPLICATION)
+                .doesNotStartWith("0");
+        run.probe("before");
+        run.driver.init(options);
+
+        long from = System.currentTimeMillis();
+        run.softly.assertThat(run.upgradeDirectly()).contains("no server answered for");
+        run.noteFigures("the upgrade", from);
+        run.assertRelease(TARGET);
+        run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
+        run.assertNothingLostOrWrong();
+
+        run.endWrites();
+        run.driver
+                .expect(0, "upgrade", "rollback", FILE, "--yes")
+                .text()
+                .lines()
+                .filter(line -> line.startsWith("  done in"))
+                .forEach(run::note);
+        run.assertRelease(version);
+        run.probe("after the rollback");
+        run.softly
+                .assertThat(shell(READ))
+                .as("history, beta and users of the old home")
+                .isEqualTo(kept);
+        run.audit();
+
+        run.driver.expect(0, "export", "--from-live=http://" + server, PARTS, "--out=before.jsonl");
+        run.driver.expect(0, "upgrade", FILE, "--yes");
+        Map<String, String> login =
+                Map.of("CATAMARAN_TO_USER", Hosts.ADMIN, "CATAMARAN_TO_PASSWORD", Logins.PASSWORD);
+        Tool verify =
+                run.driver.run(
+                        login, running -> {}, "verify", "before.jsonl", "http://" + server, PARTS);
+        verify.text().lines().forEach(run::note);
+        run.softly.assertThat(verify.awaitExit()).as("verify").isZero();
+        run.assertNothingLost();
+    }
+}
