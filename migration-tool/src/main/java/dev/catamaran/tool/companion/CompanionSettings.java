@@ -1,11 +1,13 @@
 package dev.catamaran.tool.companion;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
@@ -240,7 +242,7 @@ final class CompanionSettings {
         List<String> secrets =
                 Stream.of(SECRET, OLD_SECRET)
                         .flatMap(key -> member.get(key).stream())
-                        .flatMap(secret -> asBase64(secret).stream())
+                        .flatMap(secret -> forNextServers(secret).stream())
                         .distinct()
                         .toList();
         if (logins && secrets.isEmpty()) {
@@ -263,13 +265,43 @@ final class CompanionSettings {
 
     /** The key that signs tokens; empty without a secret. Nacos drops a lone last character. */
     byte[] tokenKey() {
-        String text = trimmed(value(SECRET));
+        return leniently(value(SECRET));
+    }
+
+    /**
+     * Nacos 2.2.1 to 2.2.4 take a secret as raw text unless it is strict Base64, and so have
+     * another key than earlier and later releases. A roll that starts at or passes one gets the
+     * strict form.
+     */
+    private Optional<String> forNextServers(String secret) {
+        String version = database.process().map(ProcessSettings::version).orElse("");
+        if (!version.matches("2\\.[0-2]\\..*")) {
+            return asBase64(secret);
+        }
+        Optional<byte[]> key =
+                version.matches("2\\.2\\.[1-9].*")
+                        ? Optional.of(strictly(secret))
+                        : asBase64(secret).map(CompanionSettings::leniently);
+        return key.filter(bytes -> bytes.length >= MIN_KEY_BYTES)
+                .map(Base64.getEncoder()::encodeToString);
+    }
+
+    private static byte[] strictly(String secret) {
+        try {
+            return Base64.getDecoder().decode(secret);
+        } catch (IllegalArgumentException notBase64) {
+            return secret.getBytes(US_ASCII);
+        }
+    }
+
+    private static byte[] leniently(String secret) {
+        String text = trimmed(secret);
         return Base64.getDecoder()
                 .decode(text.substring(0, text.length() - (text.length() % 4 == 1 ? 1 : 0)));
     }
 
     /**
-     * The secret as Nacos 2.2 and later read it; empty if it is too short. Every version ignores
+     * The secret as Nacos 2.3 and later read it; empty if it is too short. Every version ignores
      * foreign characters at the ends of Base64. Versions 2.0.4 to 2.1 take any other text as raw.
      */
     private static Optional<String> asBase64(String secret) {

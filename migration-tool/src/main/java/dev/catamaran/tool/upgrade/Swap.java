@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.plan.UndoPlan;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,6 +32,9 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
 
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
+
+    /** Nacos reads its users and roles every 15 s. */
+    private static final Duration TOKEN_LIMIT = Duration.ofSeconds(20);
 
     /** One of the two servers. */
     private record Server(
@@ -111,7 +115,7 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
         }
         job.setMark(JobProgress.ANSWERED, "yes");
         watcher.follow(coming().start(), node);
-        gate.awaitReady(step);
+        awaitReady(node);
         String summary =
                 job.mark(STOPPED_AT)
                         .map(
@@ -134,10 +138,31 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
             summary += job.mark(CARRYING).isPresent() ? carryBack(node) : "";
         }
         watcher.expect(Expectation.CALM);
+        if (step.swapsForward()) {
+            requireTokens(node);
+        }
         gate.requireFingerprint();
         gate.settle(step);
         pause.endAndWatch();
         return summary;
+    }
+
+    private void requireTokens(String node) throws StepFailedException, InterruptedException {
+        observer.await(
+                "the logins of applications to hold",
+                TOKEN_LIMIT,
+                () -> {
+                    List<String> problems = new ArrayList<>();
+                    for (String other : observer.file().addresses()) {
+                        if (!other.equals(node)
+                                && !observer.cluster().swaps().takesTokenOf(node, other)) {
+                            problems.add(
+                                    "%s refuses the tokens of %s. Compare their token secrets"
+                                            .formatted(node, other));
+                        }
+                    }
+                    return problems;
+                });
     }
 
     /** Returns false if no node is left to swap. */
@@ -238,7 +263,31 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
         Observer.Check answers = job.answersAs(server.title(), server.runs(), node);
         job.start(server.start(), server.stop(), node, answers);
         watcher.follow(server.start(), node);
-        job.awaitStart(server.start(), node, answers);
+        job.awaitStart(server.start(), node, reloadingConfigs(node, answers));
+    }
+
+    private void awaitReady(String node) throws StepFailedException, InterruptedException {
+        observer.await(
+                "every node to be ready",
+                reloadingConfigs(node, () -> gate.unready(step, observer.state())));
+    }
+
+    /**
+     * A starting server reads its configs long before it opens its port, and is told of no change
+     * until the others see it as up. It would serve old values meanwhile.
+     */
+    private Observer.Check reloadingConfigs(String node, Observer.Check check) {
+        return () -> {
+            List<String> problems = check.problems();
+            try {
+                if (!isSingle()) {
+                    observer.cluster().swaps().reloadConfigs(node);
+                }
+            } catch (IOException stillStarting) {
+                // the check says more, and the gate's canaries prove the configs
+            }
+            return problems;
+        };
     }
 
     /** Takes a forward step back. */
@@ -263,7 +312,7 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
         }
         stop(next(), node);
         start(old(), node);
-        gate.awaitReady(step);
+        awaitReady(node);
         watcher.expect(Expectation.CALM);
         gate.settle(step);
         pause.end();

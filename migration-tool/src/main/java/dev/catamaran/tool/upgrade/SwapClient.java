@@ -38,4 +38,10 @@ public interface SwapClient {
 
     /** The configs that differ between the namespaces that Nacos 3.x merges. */
     List<String> namespaceConflicts(String address) throws IOException;
+
+    /** Whether a server serves a client that has logged in at another; true if logins are off. */
+    boolean takesTokenOf(String address, String issuer) throws IOException;
+
+    /** Has a server read its configs from the database again. */
+    void reloadConfigs(String address) throws IOException;
 }

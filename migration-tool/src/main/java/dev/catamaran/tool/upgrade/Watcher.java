@@ -88,7 +88,7 @@ final class Watcher implements Observer.Alarm {
     /** Lets the end of this server's process fail the step. */
     void follow(CommandName start, String address) {
         ended = "";
-started = new Started(start, address);
+        started = new Started(start, address);
     }
 
     void unfollow() {

@@ -598,7 +598,12 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             boolean alone = answering().size() < machines.size();
             forbid(alone && !mayStopAll, "a second server was stopped");
             forbid(alone && phase != Phase.LEGACY, "members were stopped outside LEGACY");
-            forbid(!mayStopAll && nowMs - lastJoinMs < SETTLE_MS, "no time to settle");
+            // an undo stops the very server that has just joined
+            forbid(
+                    !mayStopAll
+                            && nowMs - lastJoinMs < SETTLE_MS
+                            && machine.answersAtMs != lastJoinMs,
+                    "no time to settle");
             forbid(!mayStopAll && machine.getsTraffic, "a server with traffic was stopped");
             requirePausedChecks(machine);
             boolean otherNacos =

@@ -11,8 +11,10 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What the rolling and the single way add to a {@link SimulatedCluster}. */
 final class SimulatedSwaps implements SwapClient {
@@ -31,7 +33,9 @@ final class SimulatedSwaps implements SwapClient {
     /** Its servers never open their port. */
     String hangingRelease = "";
 
+    String releaseWithAnotherKey = "";
     int rebalances;
+    final Set<String> reloaded = new HashSet<>();
 
     /** A node's data before it was copied for a later release. */
     private record Home(String release, RegistryTable records, String copiedFor) {}
@@ -183,5 +187,15 @@ final class SimulatedSwaps implements SwapClient {
     @Override
     public List<String> namespaceConflicts(String address) {
         return List.of();
+    }
+
+    @Override
+    public boolean takesTokenOf(String address, String issuer) throws IOException {
+        return !cluster.reach(address).version.equals(releaseWithAnotherKey);
+    }
+
+    @Override
+    public void reloadConfigs(String address) throws IOException {
+        reloaded.add(address + " " + cluster.reach(address).version);
     }
 }

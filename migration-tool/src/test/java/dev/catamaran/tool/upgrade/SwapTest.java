@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Software;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
@@ -12,6 +10,7 @@ import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import java.util.ArrayList;
@@ -79,6 +78,9 @@ class SwapTest {
                                     .distinct())
                     .containsExactly("2.2.3", "2.3.2", "2.5.1");
             assertThat(simulation.cluster.swaps.rebalances).isEqualTo(1);
+            assertThat(simulation.cluster.swaps.reloaded)
+                    .as("servers that reloaded their configs")
+                    .hasSize(3 * simulation.cluster.machines.size());
             assertThat(simulation.cluster.canaries).isEmpty();
         }
     }
@@ -151,15 +153,31 @@ class SwapTest {
     void aServerThatEndsIsUndone() {
         Simulation simulation = cluster(1, "2.3.2", "2.5.1");
         simulation.undoesHarm = true;
-        simulation.cluster.hook = what -> simulation.cluster.machines.stream()
-                .filter(machine -> what.equals("pause") && machine.version.equals("2.5.1"))
-                .forEach(machine -> machine.process = Software.NONE);
+        simulation.cluster.hook =
+                what ->
+                        simulation.cluster.machines.stream()
+                                .filter(
+                                        machine ->
+                                                what.equals("pause")
+                                                        && machine.version.equals("2.5.1"))
+                                .forEach(machine -> machine.process = Software.NONE);
         Result result = simulation.upgrade();
         assertEnds(simulation, result, Outcome.UNDONE, "2.3.2", "the undo");
         assertThat(result.message()).contains("ended after start-new");
     }
 
-    @Test void noStepWithoutAWayBackIsTakenUnconfirmed() {
+    @Test
+    void aServerThatRefusesTheTokensOfTheOthersIsUndone() {
+        Simulation simulation = cluster(1, "2.3.2", "2.5.1");
+        simulation.undoesHarm = true;
+        simulation.cluster.swaps.releaseWithAnotherKey = "2.5.1";
+        Result result = simulation.upgrade();
+        assertEnds(simulation, result, Outcome.UNDONE, "2.3.2", "the undo");
+        assertThat(result.message()).contains("refuses the tokens");
+    }
+
+    @Test
+    void noStepWithoutAWayBackIsTakenUnconfirmed() {
         Simulation open = on1xStore(1);
         open.confirms = false;
         assertThat(open.upgrade().outcome()).isEqualTo(Outcome.UNCONFIRMED);

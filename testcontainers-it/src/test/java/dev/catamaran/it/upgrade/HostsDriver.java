@@ -111,7 +111,10 @@ final class HostsDriver {
                 running -> {
                     if (output.test(running.text())) {
                         // nsenter stays as the parent of what it starts in a process namespace
-                        running.process().children().forEach(ProcessHandle::destroyForcibly);
+                        ProcessHandle process = running.process().toHandle();
+                        boolean isDriver = process.info().command().orElse("").endsWith("/java");
+                        (isDriver ? Stream.of(process) : process.children())
+                                .forEach(ProcessHandle::destroyForcibly);
                     }
                 };
         expect(KILLED, kill, arguments);

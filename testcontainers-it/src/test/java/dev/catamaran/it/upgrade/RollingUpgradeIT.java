@@ -57,8 +57,8 @@ class RollingUpgradeIT {
                     closed.lines().filter(line -> line.contains("1.x store")).forEach(run::note);
                     run.audit();
                     run.addGrpcApplications();
-undoABadNode(run);
-roll(run, TARGET);
+                    undoABadNode(run);
+                    roll(run, TARGET);
                     run.driver.expect(
                             0,
                             "export",
@@ -92,7 +92,7 @@ roll(run, TARGET);
     }
 
     @Test
-    void from223WithAKillAndOnTo3() throws IOException {
+    void from223WithAKill() throws IOException {
         HostsRun.play(
                 "roll-2.2.3",
                 stock("2.2.3", FORM_SIZE, "logins=file"),
@@ -113,9 +113,16 @@ roll(run, TARGET);
                             "--yes");
                     run.softly.assertThat(roll(run, TARGET)).contains("resuming job");
                     run.noteFigures("to 2.5, with the kill", from);
-                    Files.move(
-                            run.driver.folder().resolve(FILE),
-                            run.driver.folder().resolve("first.yaml"));
+                });
+    }
+
+    @Test
+    void from251To3() throws IOException {
+        HostsRun.play(
+                "roll-2.5.1",
+                stock(TARGET, FORM_SIZE, "logins=file"),
+                run -> {
+                    run.addGrpcApplications();
                     init(run, LAST);
                     roll(run, LAST);
                 });

@@ -14,7 +14,7 @@ record SingleServerScenario(ClusterRun run, String server, String version) {
     private static final String CALL =
             """
             call() { curl --noproxy '*' -fsSm 20 -H "Authorization: Bearer $token" -X "$1" "http://%1$s/nacos/v1/$2" "${@:3}"; }
-            token=$(curl --noproxy '*' -fsSm 20 http://%1$s/nacos/v1/auth/users/login -d 'username=nacos&password=%2$s' |
+            token=$(echo "username=nacos&password=$PASSWORD" | curl --noproxy '*' -fsSm 20 http://%1$s/nacos/v1/auth/users/login -d @- |
                 sed -E 's/.*"accessToken":"([^"]+)".*/\\1/')
             config='tenant=shop&group=G&dataId=kept.yaml'
             """;
@@ -41,9 +41,10 @@ record SingleServerScenario(ClusterRun run, String server, String version) {
             """;
 
     private String shell(String script) throws IOException {
-        return Hosts.execute(
-                run.asOperator(
-                        List.of("bash", "-ec", CALL.formatted(server, Logins.PASSWORD) + script)));
+        ProcessBuilder bash =
+                run.asOperator(List.of("bash", "-ec", CALL.formatted(server) + script));
+        bash.environment().put("PASSWORD", Logins.PASSWORD);
+        return Hosts.execute(bash);
     }
 
     /** Plays it, with these options of {@code upgrade init}. */

@@ -180,6 +180,20 @@ public record ServerApi(Transport transport, ServerKind kind) {
                 .toList();
     }
 
+    /**
+     * Has it read its configs from the database again, in the background. Fails on a bad answer.
+     */
+    public void reloadConfigs() throws IOException {
+        transport
+                .send(
+                        ServerCall.of(
+                                "POST",
+                                kind.isV3()
+                                        ? "/v3/admin/cs/ops/localCache"
+                                        : "/v1/cs/ops/localCache"))
+                .requireOk();
+    }
+
     /** Asks the busiest servers of the cluster to send gRPC clients to the idlest. */
     public void rebalance() throws IOException {
         transport

@@ -47,6 +47,10 @@ record CanaryCalls(LiveServer server, ServerKind kind, Canary canary) {
             }
             // refused if it is gone, or not yet seen as empty; Nacos removes empty ones by itself
             instances().removeIfEmpty(service(canary));
+            if (canary.equals(Canary.LOCK)) {
+                // only now, since Nacos 1.3 may never replicate a service that returns
+                instances().removeIfEmpty(FingerprintReader.SERVICE);
+            }
         } else if (present) {
             server.once(config().removal()).requireTrue();
         }

@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 /** Probes how one server treats its clients. It leaves only a config canary behind. */
 record FingerprintReader(LiveServer anonymous, LiveServer server, ServerKind kind) {
 
+    static final ServiceKey SERVICE = ServiceKey.of("", Canary.GROUP, "fingerprint");
+
     /** The switches that decide what clients see, and that every version shows. */
     private static final List<String> SWITCHES =
             List.of(
@@ -101,8 +103,7 @@ record FingerprintReader(LiveServer anonymous, LiveServer server, ServerKind kin
     }
 
     private static InstanceRecord instance(Map<String, String> metadata) {
-        ServiceKey service = ServiceKey.of("", Canary.GROUP, "fingerprint");
-        return Instances.plain(service, "127.0.2.1", 9, true, metadata);
+        return Instances.plain(SERVICE, "127.0.2.1", 9, true, metadata);
     }
 
     private ServedConfig config(String dataId) {

@@ -9,9 +9,11 @@ import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Detection;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.RegistryWriter;
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.StoreApi;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.model.Member;
@@ -156,5 +158,24 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
             }
         }
         return conflicts;
+    }
+
+    @Override
+    public boolean takesTokenOf(String address, String issuer) throws IOException {
+        String token = server(issuer).token();
+        NodeReader node = nodes.apply(address);
+        // the driver's own calls would log in again, which applications do only after hours
+        ServerCall list =
+                new Instances(node.anonymous()::probe, node.kind())
+                        .listing(FingerprintReader.SERVICE);
+        return token.isEmpty()
+                || !node.anonymous()
+                        .probe(list.header("Authorization", "Bearer " + token))
+                        .isForbidden();
+    }
+
+    @Override
+    public void reloadConfigs(String address) throws IOException {
+        api(address).reloadConfigs();
     }
 }

@@ -128,6 +128,22 @@ class ContainerSettingsTest {
                 .contains("auth.console.enabled\":\"false");
     }
 
+    /** The stock secret has 69 characters: Nacos 2.2.3 takes them raw, and others drop the last. */
+    @ParameterizedTest
+    @CsvSource({"2.0.4, 51", "2.1.2, 51", "2.2.0.1, 51", "2.2.1, 69", "2.2.3, 69"})
+    void everyReleaseOfARollSignsWithTheKeyOfTheFirst(String version, int keyBytes)
+            throws Exception {
+        String stock = "SecretKey" + "0123456789".repeat(6);
+        container.version = version;
+        container.variables.put("NACOS_AUTH_TOKEN", stock);
+        byte[] key =
+                keyBytes == 69
+                        ? stock.getBytes(UTF_8)
+                        : Base64.getDecoder().decode(stock.substring(0, 68));
+        assertThat(Base64.getDecoder().decode(container.read().nacos2().get("NACOS_AUTH_TOKEN")))
+                .isEqualTo(key);
+    }
+
     @Test
     void embeddedStorageIsAFinding() throws Exception {
         container.options.add("-DembeddedStorage=true");
