@@ -278,7 +278,6 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
      */
     private Observer.Check reloadingConfigs(String node, Observer.Check check) {
         return () -> {
-            List<String> problems = check.problems();
             try {
                 if (!isSingle()) {
                     observer.cluster().swaps().reloadConfigs(node);
@@ -286,7 +285,7 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
             } catch (IOException stillStarting) {
                 // the check says more, and the gate's canaries prove the configs
             }
-            return problems;
+            return check.problems();
         };
     }
 

@@ -173,11 +173,18 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
     private static void awaitContent(LiveServer server, ServedConfig config, String content)
             throws IOException, InterruptedException {
         long deadline = Ticker.SYSTEM.nowMs() + SERVE_LIMIT.toMillis();
-        while (!config.read(server::call).equals(Optional.of(content))) {
+        while (!serves(server, config, content)) {
             if (Ticker.SYSTEM.nowMs() > deadline) {
                 throw new IOException("it took a config, but did not serve the new value");
             }
             Ticker.SYSTEM.pause(POLL);
         }
+    }
+
+    /** Nacos answers 409 while it writes that cache. */
+    private static boolean serves(LiveServer server, ServedConfig config, String content)
+            throws IOException {
+        ServerReply reply = server.call(config.reading());
+        return reply.isOk() && config.content(reply).equals(Optional.of(content));
     }
 }

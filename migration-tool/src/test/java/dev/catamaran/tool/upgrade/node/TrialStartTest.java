@@ -34,6 +34,7 @@ class TrialStartTest {
     void failsAServerThatServesAnonymousReadsAndDeletesItsConfig() throws Exception {
         AtomicReference<String> config = new AtomicReference<>("never published");
         AtomicBoolean knowsUsers = new AtomicBoolean();
+        AtomicBoolean wasRead = new AtomicBoolean();
         HttpServer open =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         open.createContext(
@@ -51,7 +52,11 @@ class TrialStartTest {
                     if (exchange.getRequestURI().getPath().endsWith("/users/login")) {
                         knowsUsers.set(true);
                     }
-                    exchange.sendResponseHeaders(200, 0);
+                    // and it refuses a read while it writes the config to its cache
+                    boolean reads =
+                            exchange.getRequestMethod().equals("GET")
+                                    && exchange.getRequestURI().getPath().endsWith("/configs");
+                    exchange.sendResponseHeaders(reads && !wasRead.getAndSet(true) ? 409 : 200, 0);
                     exchange.getResponseBody().write(answer.getBytes(UTF_8));
                     exchange.close();
                 });
