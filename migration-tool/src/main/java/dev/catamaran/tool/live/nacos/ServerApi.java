@@ -63,6 +63,11 @@ public record ServerApi(Transport transport, ServerKind kind) {
         this(transport, ServerKind.ANY_WITH_V1);
     }
 
+    /** Where 3.x answers a health probe, whose old route has moved to the console's port. */
+    public static String healthPathOn3x(String path) {
+        return path.replace("/v1/console/health/", STATE_V3 + "/");
+    }
+
     /** The content of a good answer to the route that this kind of server has. */
     private JsonNode content(String path, String pathOf3x) throws IOException {
         return kind.isV3() ? get(pathOf3x).jsonIfOk().path("data") : get(path).jsonIfOk();

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.live.nacos.ServerApi;
+
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.PEER_FINDER;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
@@ -134,11 +136,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         }
         for (String probe : PROBES) {
             if (nacos(next.template()).at("/" + probe + "/httpGet") instanceof ObjectNode call) {
-                // these routes have moved to the console's port
-                call.put(
-                        "path",
-                        Json.text(call, "/path")
-                                .replace("/v1/console/health/", "/v3/admin/core/state/"));
+                call.put("path", ServerApi.healthPathOn3x(Json.text(call, "/path")));
             }
         }
         return stamped(next.template(), next.secret());

@@ -135,8 +135,10 @@ final class WorkloadFindings {
                     "the servers keep their configuration in embedded storage",
                     "move it to MySQL first, with catamaran schema import-derby");
         }
+        // the current revision lags until the last pod is ready, which a chart may delay by minutes
         if (!Json.text(workload.strategy(), "/type").equals("OnDelete")
-                && !set.at("/status/currentRevision").equals(set.at("/status/updateRevision"))) {
+&& !set.at("/status/currentRevision").equals(set.at("/status/updateRevision"))
+&& set.at("/status/updatedReplicas").asInt(0) < workload.replicas()) {
             add("rollout", "a rollout of the StatefulSet has not ended", "finish it, or undo it");
         }
         JsonNode pod = workload.template().path("spec");

@@ -59,6 +59,15 @@ class RefusalsTest {
     }
 
     @Test
+    void aRolloutHasEndedOnceEveryPodIsOfTheNewRevision() throws Exception {
+        set.withObject("/status").put("updateRevision", "b").put("updatedReplicas", 2);
+        assertThat(findings()).extracting(Finding::check).containsExactly("rollout");
+
+        set.withObject("/status").put("updatedReplicas", 3);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
     void everyObstacleIsNamedAtOnceAndOnlyTwoCanBeAccepted() throws Exception {
         set.withArray("/metadata/ownerReferences").add(yaml("{kind: Nacos, name: registry}"));
         set.withArray("/metadata/managedFields").add(yaml("manager: argocd-controller"));
