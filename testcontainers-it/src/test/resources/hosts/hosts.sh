@@ -264,8 +264,8 @@ log_in() {
 # Writes records to the earlier release, and restarts all servers as the later one on the same home.
 grow() {
     wait_for 60 "the admin's login" log_in
-    wait_for 60 "a first write" call POST ns/service -d 'serviceName=grown-empty&protectThreshold=0.3&metadata=team=a'
-    call POST ns/service -d 'serviceName=grown&protectThreshold=0.5&metadata=team=b'
+    # Nacos 2.0 itself deletes a service that has no instances, so there is no such service here
+    wait_for 60 "a first write" call POST ns/service -d 'serviceName=grown&protectThreshold=0.5&metadata=team=b'
     for n in 1 2 3 4 5; do
         call POST ns/instance -d "serviceName=grown&ip=127.22.0.$n&port=8080&weight=$n&ephemeral=false"
         sleep 1

@@ -69,7 +69,10 @@ copy_example() {
     if grep -q custom.properties "$file"; then
         printf '\n%s\n' "$FORM_SIZE" >>"$dir/project/example/init.d/custom.properties"
     else
-        printf '\n%s\n' "JAVA_OPT=-D$FORM_SIZE -D$METRICS" >>"$dir/project/env/nacos-$example.env"
+        local options="-D$FORM_SIZE -D$METRICS"
+        # the applications have long metadata and a Chinese data id
+        [[ $(version "$nacos1") != 2.[3-9]* ]] || options+=" -Dnacos.core.param.check.enabled=false"
+        printf '\n%s\n' "JAVA_OPT=$options" >>"$dir/project/env/nacos-$example.env"
     fi
 }
 

@@ -135,6 +135,8 @@ start_standalone() {
 
 mkdir -p "$dir"
 [[ $(version "$nacos1") = 1.* ]] || VARIABLES+=("${KEYS[@]}")
+# the applications have long metadata and a Chinese data id
+[[ $(version "$nacos1") != 2.[3-9]* ]] || VARIABLES[4]+=" -Dnacos.core.param.check.enabled=false"
 build_images
 "$here/node.sh" up "$dir/node" kubernetes
 for archive in "${archives[@]}"; do "$here/node.sh" load "$dir/node" "$archive"; done
