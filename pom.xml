@@ -6,7 +6,7 @@
 
   <groupId>dev.catamaran</groupId>
   <artifactId>catamaran</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Catamaran</name>
   <description>Carries a Nacos cluster from 1.x to 2.x without losing an acknowledged write.</description>
@@ -474,6 +474,38 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
+      </plugin>
+      <!-- Jars of an earlier version would lie beside the new ones, and be started or packed. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>earlier-versions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>${project.artifactId}-*.jar</include>
+                    <include>lib/registry-model-*.jar</include>
+                    <include>lib/upgrade-judgement-*.jar</include>
+                    <include>lib/legacy-raft-*.jar</include>
+                    <include>lib/history-checker-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}*.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- for spotless:apply; the module style-checks runs the check -->
       <plugin>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# pack.sh VERSION: packs the built checkout into target/catamaran-VERSION.tar.gz.
+# pack.sh VERSION: packs the built checkout into target/catamaran-VERSION.tar.gz, with a checksum file.
 set -eu
 cd "$(dirname "$0")/.."
 name=catamaran-$1
@@ -29,8 +29,9 @@ chmod 755 "$stage/bin/catamaran"
     "$stage/bin/catamaran" completion >"$stage/share/bash-completion/completions/catamaran"
 )
 
-rm -f target/catamaran-*.tar.gz
+rm -f target/catamaran-*.tar.gz target/catamaran-*.sha256
 tar -cf "release/target/$name.tar" --owner=0 --group=0 -C release/target "$name"
 # jars are compressed already
 gzip -1 "release/target/$name.tar"
 mv "release/target/$name.tar.gz" target
+(cd target && sha256sum "$name.tar.gz" >"$name.tar.gz.sha256")

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.Addresses;
+import dev.catamaran.server.member.report.SelfFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,26 @@ class ReleaseIT {
         Output.of("chmod", "-R", "a+rwX", home.toString()).succeeded();
         Output.of(release.verb("backup", "home", "--to", "backup")).succeeded();
         assertThat(Output.of(release.verb("jobs", "list")).succeeded()).contains("backup");
+    }
+
+    @Test
+    void theArchiveItsChecksumBothProgramsAndTheImageHaveOneVersion() throws Exception {
+        UnpackedRelease release = UnpackedRelease.in(folder);
+        Path checkout = UnpackedRelease.checkout();
+        String version = SelfFacts.VERSION;
+
+        assertThat(Output.of(release.verb("--version")).succeeded().strip())
+                .isEqualTo("catamaran " + version);
+        assertThat(checkout.resolve("Dockerfile"))
+                .content()
+                .contains("image.version=\"" + version + "\"");
+        Output.of(
+                        new ProcessBuilder(
+                                        "sha256sum",
+                                        "-c",
+                                        "catamaran-" + version + ".tar.gz.sha256")
+                                .directory(checkout.resolve("target").toFile()))
+                .succeeded();
     }
 
     @Test

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
             "      --nacos2 nacos-server-2.5.1.tar.gz",
-            "  catamaran upgrade init --statefulset nacos --image catamaran:0.1.0 \\",
+            "  catamaran upgrade init --statefulset nacos --image catamaran:0.2.0 \\",
             "      --nacos2-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
             "",

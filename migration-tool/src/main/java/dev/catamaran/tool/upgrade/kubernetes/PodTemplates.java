@@ -1,12 +1,11 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.live.nacos.ServerApi;
-
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.PEER_FINDER;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.file.Kubernetes;

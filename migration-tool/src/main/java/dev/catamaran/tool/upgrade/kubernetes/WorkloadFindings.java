@@ -137,8 +137,8 @@ final class WorkloadFindings {
         }
         // the current revision lags until the last pod is ready, which a chart may delay by minutes
         if (!Json.text(workload.strategy(), "/type").equals("OnDelete")
-&& !set.at("/status/currentRevision").equals(set.at("/status/updateRevision"))
-&& set.at("/status/updatedReplicas").asInt(0) < workload.replicas()) {
+                && !set.at("/status/currentRevision").equals(set.at("/status/updateRevision"))
+                && set.at("/status/updatedReplicas").asInt(0) < workload.replicas()) {
             add("rollout", "a rollout of the StatefulSet has not ended", "finish it, or undo it");
         }
         JsonNode pod = workload.template().path("spec");
