@@ -71,6 +71,9 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
 
     /** Takes the step, and returns what its summary should add. */
     String run() throws IOException, StepFailedException, InterruptedException {
+        if (step.to().startsWith("3.")) {
+            watcher.reloadConfigsOf2x();
+        }
         if (job.mark(JobProgress.NODE).isEmpty() && !chooseNode()) {
             return "";
         }
@@ -211,6 +214,10 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
             }
         }
         job.once(CommandName.BACKUP_RUNNING, node);
+        if (step.number() == 1 && step.to().startsWith("3.")) {
+            // an undone Nacos 3 has left copies of configs, which have fallen behind since
+            job.once(CommandName.SCHEMA, node);
+        }
     }
 
     /** For the way back, and for Nacos 1.3.1 and 1.3.2, whose files lack the records. */

@@ -44,4 +44,6 @@ public interface SwapClient {
 
     /** Has a server read its configs from the database again. */
     void reloadConfigs(String address) throws IOException;
+
+    void reloadConfigsIf2x(String address) throws IOException;
 }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.Optional;
+
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.watch.Absences;
@@ -43,6 +45,7 @@ final class Watcher implements Observer.Alarm {
     private volatile Expectation expected = Expectation.CALM;
     private volatile boolean armed;
     private volatile boolean sendsCanaries;
+    private volatile boolean reloadsConfigs;
     private volatile @Nullable Started started;
     private volatile String unmet = "";
     private volatile String ended = "";
@@ -73,6 +76,7 @@ final class Watcher implements Observer.Alarm {
     synchronized void watch(boolean stopsTheStep, boolean withCanaries) {
         armed = stopsTheStep;
         sendsCanaries = withCanaries;
+reloadsConfigs = false;
         expected = Expectation.CALM;
         started = null;
         longestGaps.clear();
@@ -83,6 +87,15 @@ final class Watcher implements Observer.Alarm {
 
     void expect(Expectation disturbance) {
         expected = disturbance;
+    }
+
+    /**
+     * For the rest of this step, has the 2.x servers reload their configs at every reading. Nacos 3
+     * announces a change of the default namespace under another name, so they would learn of it only
+     * by their scan every 30 s.
+     */
+    void reloadConfigsOf2x() {
+        reloadsConfigs = true;
     }
 
     /** Lets the end of this server's process fail the step. */
@@ -171,11 +184,24 @@ final class Watcher implements Observer.Alarm {
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
             judge(observer.cluster().observe(observer.file().addresses(), canaries()), during);
+            if (reloadsConfigs) {
+                observer.file().addresses().stream()
+                        .filter(address -> !during.replaced().equals(Optional.of(address)))
+                        .forEach(this::reloadConfigsIf2x);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException bug) {
             // it would end the thread's schedule, and the upgrade would go on unwatched
             harmed(List.of("the cluster cannot be watched: " + bug));
+        }
+    }
+
+    private void reloadConfigsIf2x(String address) {
+        try {
+            observer.cluster().swaps().reloadConfigsIf2x(address);
+        } catch (IOException down) {
+            // the reading reports that
         }
     }
 

@@ -198,4 +198,11 @@ final class SimulatedSwaps implements SwapClient {
     public void reloadConfigs(String address) throws IOException {
         reloaded.add(address + " " + cluster.reach(address).version);
     }
+
+    @Override
+    public void reloadConfigsIf2x(String address) throws IOException {
+        if (cluster.reach(address).version.startsWith("2.")) {
+            reloadConfigs(address);
+        }
+    }
 }

@@ -231,6 +231,13 @@ class SwapTest {
     }
 
     @Test
+    void serversOf2xReloadTheirConfigsBesideNacos3() {
+        Simulation simulation = cluster(1, "2.5.1", "3.0.3");
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.0.3", "the roll");
+        assertThat(simulation.cluster.swaps.reloaded).anyMatch(server -> server.endsWith("2.5.1"));
+    }
+
+    @Test
     void anInstanceThatOnlyTheUnusedStoreHasIsNamed() {
         Simulation simulation = on1xStore(1);
         simulation.cluster.swaps.stores = new Stores(true, true);

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.command.home;
 
+import dev.catamaran.tool.schema.NamespaceCopies;
+
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.rebuild.disk.Watch;
@@ -19,8 +21,7 @@ import java.util.SortedMap;
 
 /** The job of {@code schema apply}. */
 record SchemaApplyJob(
-        DatabaseOptions.Target target, MemberVersion to, boolean create, long lockWaitSeconds)
-        implements HomeOrder {
+        DatabaseOptions.Target target, MemberVersion to, boolean create, long lockWaitSeconds, boolean syncCopies) implements HomeOrder {
 
     static final String VERB = "schema apply";
 
@@ -35,7 +36,7 @@ record SchemaApplyJob(
                                                 from.text("url"), from.path("home")),
                                         version,
                                         from.text("create").orElse("").equals("true"),
-                                        Long.parseLong(from.text("lock-wait").orElseThrow())));
+                                        Long.parseLong(from.text("lock-wait").orElseThrow()), from.text("sync-copies").isPresent()));
     }
 
     @Override
@@ -51,7 +52,8 @@ record SchemaApplyJob(
                         .with("to", to.toString())
                         .with("create", Boolean.toString(create))
                         .with("lock-wait", Long.toString(lockWaitSeconds));
-        return target.url().map(url -> arguments.with("url", url)).orElse(arguments).map();
+        HomeOrders.Arguments all = syncCopies ? arguments.with("sync-copies", "true") : arguments;
+return target.url().map(url -> all.with("url", url)).orElse(all).map();
     }
 
     @Override
@@ -82,10 +84,8 @@ record SchemaApplyJob(
                     migration.run(plan, progress(plan, watch));
                 }
             }
-            return replies.done(
-                    List.of(
-                            "%s fits Nacos %s. Changes made: %d."
-                                    .formatted(database.place(), to, changes.size())),
+            int synced = syncCopies ? NamespaceCopies.sync(database) : 0;
+            return replies.done( List.of( "%s fits Nacos %s. Changes made: %d." .formatted(database.place(), to, changes.size()) + (synced == 0 ? "" : " Copies of Nacos 3 marked or deleted: " + synced + ".")),
                     SchemaReport.of(database).warnings(),
                     Map.of("changes", changes));
         } catch (SchemaException e) {

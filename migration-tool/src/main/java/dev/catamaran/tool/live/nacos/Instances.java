@@ -85,13 +85,24 @@ public record Instances(Transport transport, ServerKind kind) {
 
     /** The request of {@link #register}. */
     public ServerCall registration(InstanceRecord instance) {
+        if (needsV1(instance)) {
+            return new Instances(transport).registration(instance);
+        }
         return withFields("POST", clientPath(), instance, instance.enabled())
                 .inQuery("healthy", Boolean.toString(instance.healthy()));
     }
 
     /** The request of {@link #deregister}. */
     public ServerCall removal(InstanceRecord instance) {
-        return call("DELETE", clientPath(), instance);
+        return needsV1(instance) ? new Instances(transport).removal(instance) : call("DELETE", clientPath(), instance);
+    }
+
+    /**
+     * The v3 routes of Nacos 3.0 do not pass an ephemeral instance on to the server that is
+     * responsible for it, and the others then never hear of it.
+     */
+    private boolean needsV1(InstanceRecord instance) {
+        return instance.ephemeral() && kind.isAtLeast(3, 0) && !kind.isAtLeast(3, 1);
     }
 
     public void register(InstanceRecord instance) throws IOException {
@@ -119,6 +130,9 @@ public record Instances(Transport transport, ServerKind kind) {
      * @return false if the server no longer has the instance
      */
     public boolean renew(InstanceRecord instance) throws IOException {
+        if (needsV1(instance)) {
+            return new Instances(transport).renew(instance);
+        }
         ServerCall call =
                 kind.isV3()
                         ? call("POST", clientPath(), instance).inQuery("heartBeat", "true")

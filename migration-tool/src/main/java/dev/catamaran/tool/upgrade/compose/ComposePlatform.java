@@ -263,8 +263,7 @@ public final class ComposePlatform implements Platform {
                                     "--home",
                                     HOME,
                                     "--to",
-                                    version,
-                                    "--journal",
+                                    version, "--sync-copies", "--journal",
                                     Workspace.MOUNTED + "/journal"));
                 }
                 case START_COMPANION ->

@@ -178,4 +178,11 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     public void reloadConfigs(String address) throws IOException {
         api(address).reloadConfigs();
     }
+
+    @Override
+    public void reloadConfigsIf2x(String address) throws IOException {
+        if (!nodes.apply(address).kind().isV3()) {
+            reloadConfigs(address);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.tool.live.nacos.Generation;
+
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Phase;
@@ -114,7 +116,7 @@ record NodeReader(
             state = new ServerApi(anonymous::probe, ServerKind.ANY_WITH_V3).state();
         }
         known.set(
-                state.version().startsWith("3.") ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1);
+                state.version().startsWith("3.") ? new ServerKind(Generation.V3X, state.version()) : ServerKind.ANY_WITH_V1);
         return state;
     }
 

@@ -407,7 +407,10 @@ backup-database)
     as_user mkdir -p "$dir/backup"
     catamaran schema dump --home "$home" --out "$dir/backup/database-$(date -u +%Y%m%dT%H%M%SZ).sql"
     ;;
-schema) catamaran schema apply --home "$home" --to "$(schema_version)" --journal "$dir/journal" ;;
+schema)
+    case ${2:-} in 3.*) set -- --sync-copies ;; *) set -- ;; esac
+    catamaran schema apply --home "$home" --to "$(schema_version)" --journal "$dir/journal" "$@"
+    ;;
 start-companion)
     start catamaran-companion simple "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" \
         --home "$home" --address "$companion" --companion-home "$dir/companion" --start
