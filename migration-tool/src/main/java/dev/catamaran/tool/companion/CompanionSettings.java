@@ -142,6 +142,10 @@ final class CompanionSettings {
         if (database.process().filter(read -> read.version().matches("2\\.[3-9]\\..*")).isEmpty()) {
             all.putIfAbsent("nacos.core.param.check.enabled", "false");
         }
+        // Nacos 2.0 turns the metrics route on inside its jar
+        if (database.process().filter(read -> read.version().startsWith("2.0.")).isPresent()) {
+            all.putIfAbsent("management.endpoints.web.exposure.include", "prometheus,health");
+        }
         all.put("nacos.core.member.lookup.type", "file");
         Set<String> replaced =
                 carried.properties().keySet().stream()

@@ -16,17 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Closes the double write of a Nacos 2.0 or 2.1 cluster, which makes every server serve from its
- * 2.x store at once. Nacos compares only the sizes of the two stores, and misses changes, so the
- * instances are compared here.
+ * Closes the double write of a Nacos 2.0 or 2.1 cluster. That drops the 1.x store at once, with any
+ * write that it has just acknowledged, so every server must serve from its 2.x store before. Nacos
+ * compares only the sizes of the two stores, so the instances are compared here.
  */
 record DoubleWrite(Observer observer) {
 
     /** The key by which the operator accepts that instances of an unused 1.x store stay behind. */
     static final String STORES_DIFFER = "stores-differ";
-
-    /** Marks that the job has saved what the 1.x store served. */
-    private static final String CARRYING = "carrying";
 
     /** Nacos reads the switch every 5 s. */
     private static final Duration SWITCH_ROUND = Duration.ofSeconds(6);
@@ -64,7 +61,7 @@ record DoubleWrite(Observer observer) {
         return () -> {
             RegistryTable served = observer.cluster().inventory(node).records();
             Set<String> only = new TreeSet<>();
-            RecordChanges.ofInstances(client().store(node, false, served), served)
+            RecordChanges.ofInstances(client().store1x(node, served), served)
                     .removals()
                     .forEach(key -> only.add(key.toString()));
             last.add(0, Set.copyOf(only));
@@ -79,28 +76,22 @@ record DoubleWrite(Observer observer) {
         };
     }
 
-    /** Takes the step, and returns what its summary should add. */
-    String close(RunningJob job, boolean acceptsDifferences)
+    /** Takes the step. */
+    void close(RunningJob job, boolean acceptsDifferences)
             throws IOException, StepFailedException, InterruptedException {
         String node = observer.file().addresses().get(0);
-        List<Set<String>> copied = new ArrayList<>();
         Observer.Check unused = nothingOnlyIn1x(node);
         observer.await(
                 "the 1.x and the 2.x store to agree",
                 () -> {
                     Map<String, Stores> stores = stores();
                     List<String> on1x = servingFrom1x(stores);
-                    if (job.mark(JobProgress.ORDERED).isPresent() || !stores.containsKey(node)) {
-                        return List.of();
+                    if (!on1x.isEmpty()) {
+                        return List.of(on1x + " serve from the 1.x store; see catamaran doctor");
                     }
-                    if (on1x.isEmpty()) {
-                        return acceptsDifferences || job.mark(CARRYING).isPresent()
-                                ? List.of()
-                                : unused.problems();
-                    }
-                    return on1x.size() < stores.size()
-                            ? List.of("only " + on1x + " serve from the 1.x store")
-                            : copyTo2x(job, node, copied);
+                    return acceptsDifferences || job.mark(JobProgress.ORDERED).isPresent() || !stores.containsKey(node)
+                            ? List.of()
+                            : unused.problems();
                 });
         job.setMark(JobProgress.ORDERED, "yes");
         observer.await(
@@ -119,57 +110,5 @@ record DoubleWrite(Observer observer) {
                     return open;
                 });
         observer.pause(SWITCH_ROUND);
-        return job.mark(CARRYING).isPresent()
-                ? catchUp(job, node, copied.stream().flatMap(Set::stream).distinct().count())
-                : "";
-    }
-
-    /** Copies what differs. The stores agree once no instance needs to be copied twice in a row. */
-    private List<String> copyTo2x(RunningJob job, String node, List<Set<String>> copied)
-            throws IOException {
-        RegistryTable served = observer.cluster().inventory(node).records();
-        RecordChanges changes =
-                RecordChanges.ofInstances(client().store(node, true, served), served);
-        if (client().stores(node).servesFrom2x()) {
-            return List.of(node + " has just changed its store");
-        }
-        job.store().saveCarried(served, node);
-        job.setMark(CARRYING, "yes");
-        client().writeTo2xStore(node, changes);
-        Set<String> again = changes.instanceKeys();
-        copied.add(0, changes.instanceKeys());
-        if (copied.size() > 1) {
-            again.retainAll(copied.get(1));
-        }
-        return again.isEmpty()
-                ? List.of()
-                : List.of(
-                        "the 2.x store differs in %d instances: %s"
-                                .formatted(again.size(), Baseline.some(again)));
-    }
-
-    /**
-     * Carries the writes that the 1.x store took after the last copy, and the services' settings.
-     */
-    private String catchUp(RunningJob job, String node, long copied)
-            throws IOException, StepFailedException, InterruptedException {
-        RegistryTable served = job.store().carried();
-        List<Integer> written = new ArrayList<>();
-        observer.await(
-                "the last writes of the 1.x store to arrive",
-                () -> {
-                    RecordChanges late =
-                            RecordChanges.ofInstances(served, client().store(node, false, served));
-                    client().writeTo2xStore(node, late);
-                    RecordChanges settings =
-                            RecordChanges.ofSettings(
-                                    observer.cluster().inventory(node).records(), served);
-                    client().write(node, settings);
-                    written.add(late.size() + settings.size());
-                    return List.of();
-                });
-        job.clearMark(CARRYING);
-        return "; the cluster served from its 1.x store, and %d records were copied to the 2.x store"
-                .formatted(copied + written.get(0));
     }
 }

@@ -348,10 +348,9 @@ public final class Driver {
             }
             case DOUBLE_WRITE -> {
                 begin(step);
-                String closed =
-                        new DoubleWrite(observer)
+                new DoubleWrite(observer)
                                 .close(job, options.accepted().contains(DoubleWrite.STORES_DIFFER));
-                return gate.pass(step, allowedMissing) + closed;
+                return gate.pass(step, allowedMissing);
             }
             case REBALANCE -> {
                 begin(step);

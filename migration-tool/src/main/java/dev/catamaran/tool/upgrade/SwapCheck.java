@@ -84,7 +84,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         List<String> notes = new ArrayList<>();
         boolean on1x =
                 observer.file().way() == Way.ROLLING
-                        ? stores(findings, notes)
+                        ? stores(findings)
                         : cluster.nodes().get(0).runs(Software.NACOS_1);
         if (on1x) {
             unfit(inventory).ifPresent(findings::add);
@@ -99,7 +99,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
     }
 
     /** Returns whether the cluster serves from its 1.x store. */
-    private boolean stores(List<Finding> findings, List<String> notes)
+    private boolean stores(List<Finding> findings)
             throws IOException, StepFailedException, InterruptedException {
         DoubleWrite doubleWrite = new DoubleWrite(observer);
         Map<String, Stores> stores = doubleWrite.stores();
@@ -108,9 +108,13 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
             return false;
         }
         if (on1x.size() == observer.file().nodes().size()) {
-            notes.add(
-                    "The cluster still serves from its 1.x store. The driver copies the records to"
-                            + " the 2.x store before it closes the double write.");
+            findings.add(
+                    new Finding(
+                            "",
+                            "serves-from-1x",
+                            "the cluster still serves from its 1.x store, which Nacos 2.2 no longer reads",
+                            ("Nacos moves to its 2.x store by itself once both count the same services and instances. Repair the services that catamaran doctor --members %s names, and run the check again. Do not turn the double write off: that drops the 1.x store")
+                                    .formatted(on1x.get(0))));
         } else if (!on1x.isEmpty()) {
             findings.add(
                     new Finding(

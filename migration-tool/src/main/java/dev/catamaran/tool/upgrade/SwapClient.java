@@ -13,14 +13,11 @@ public interface SwapClient {
     Stores stores(String address) throws IOException;
 
     /**
-     * The persistent instances in one store of such a server, whether or not it serves from it.
+     * The persistent instances in the 1.x store of such a server.
      *
      * @param known records that may be there; a disabled instance is found only by its key
      */
-    RegistryTable store(String address, boolean of2x, RegistryTable known) throws IOException;
-
-    /** Writes instances to the 2.x store, whether or not the server serves from it. */
-    void writeTo2xStore(String address, RecordChanges changes) throws IOException;
+    RegistryTable store1x(String address, RegistryTable known) throws IOException;
 
     void closeDoubleWrite(String address) throws IOException;
 

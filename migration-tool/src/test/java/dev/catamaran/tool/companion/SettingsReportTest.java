@@ -47,6 +47,20 @@ class SettingsReportTest {
 
     private Instant started = Instant.MAX.minusSeconds(60);
 
+    private String release = "1.4.1";
+
+    @Test
+    void theMetricsRouteThatNacos20HasInItsJarStaysOn() throws Exception {
+        release = "2.0.4";
+        Path saved = Files.write(folder.resolve("saved.json"), process("", "", "").toJson());
+        Files.writeString(saved, Files.readString(saved).replace("management.endpoints", "#management.endpoints"));
+        Path nacos = CompanionFiles.distribution(folder, "2.3.2");
+
+        SuccessorSettings.write(nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()));
+
+        assertThat(nacos.resolve("conf/application.properties")).content().contains("exposure.include=prometheus,health");
+    }
+
     @Test
     void nacos2GetsWhatTheProcessHad() throws Exception {
         ProcessSettings process =
@@ -244,7 +258,7 @@ class SettingsReportTest {
 
     private ProcessSettings process(String more, String flags, String environ) throws Exception {
         Path home = CompanionFiles.home(folder, FILE + more);
-        Path jar = CompanionFiles.distribution(folder, "1.4.1").resolve("target/nacos-server.jar");
+        Path jar = CompanionFiles.distribution(folder, release).resolve("target/nacos-server.jar");
         Path proc = Files.createDirectories(folder.resolve("proc"));
         String command =
                 ("java -server %s -Dnacos.member.list= -Dnacos.home=%s -jar %s"

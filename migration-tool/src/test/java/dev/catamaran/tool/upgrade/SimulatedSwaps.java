@@ -24,10 +24,10 @@ final class SimulatedSwaps implements SwapClient {
     List<Client> clients = List.of();
     Stores stores = Stores.CLOSED;
 
-    /** The store from which the cluster does not serve. */
+    /** The 1.x store of a cluster that serves from its 2.x store. */
     RegistryTable unused = RegistryTable.EMPTY;
 
-    /** What had been acknowledged when a store or a home was left. */
+    /** What had been acknowledged when a home was left. */
     RegistryTable left = RegistryTable.EMPTY;
 
     /** Its servers never open their port. */
@@ -115,20 +115,9 @@ final class SimulatedSwaps implements SwapClient {
     }
 
     @Override
-    public RegistryTable store(String address, boolean of2x, RegistryTable known)
-            throws IOException {
+    public RegistryTable store1x(String address, RegistryTable known) throws IOException {
         cluster.reach(address);
-        return of2x == stores.servesFrom2x() ? cluster.acknowledged : unused;
-    }
-
-    @Override
-    public void writeTo2xStore(String address, RecordChanges changes) throws IOException {
-        if (stores.servesFrom2x()) {
-            write(address, changes);
-        } else {
-            cluster.reach(address);
-            cluster.change("a copy", () -> unused = changed(unused, changes));
-        }
+        return stores.servesFrom2x() ? unused : cluster.acknowledged;
     }
 
     @Override
@@ -159,12 +148,7 @@ final class SimulatedSwaps implements SwapClient {
         cluster.change(
                 "the close",
                 () -> {
-                    if (!stores.servesFrom2x()) {
-                        left = cluster.acknowledged;
-                        cluster.acknowledged = unused;
-                        unused = left;
-                        cluster.replicate();
-                    }
+                    cluster.forbid(!stores.servesFrom2x(), "the store that serves was dropped");
                     stores = Stores.CLOSED;
                 });
     }

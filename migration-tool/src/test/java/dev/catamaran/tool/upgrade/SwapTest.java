@@ -35,9 +35,9 @@ class SwapTest {
         return simulation;
     }
 
-    private static Simulation on1xStore(long seed) {
+    private static Simulation withDoubleWrite(long seed) {
         Simulation simulation = cluster(seed, "2.0.4", "2.2.3", "2.3.2", "2.5.1");
-        simulation.cluster.swaps.stores = new Stores(false, true);
+        simulation.cluster.swaps.stores = new Stores(true, true);
         return simulation;
     }
 
@@ -64,13 +64,26 @@ class SwapTest {
     }
 
     @Test
-    void aClusterOnIts1xStorePassesEveryHopAndLosesNoRecord() {
+    void aClusterOnIts1xStoreIsRefusedUntilNacosHasLeftIt() {
+        Simulation simulation = withDoubleWrite(1);
+        simulation.cluster.swaps.stores = new Stores(false, true);
+
+        Result refused = simulation.upgrade();
+
+        assertEnds(simulation, refused, Outcome.REFUSED, "2.0.4", "on the 1.x store");
+        assertThat(refused.message()).contains("serves-from-1x");
+        assertThat(simulation.cluster.swaps.stores.doubleWrite()).isTrue();
+        simulation.cluster.swaps.stores = new Stores(true, true);
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "2.5.1", "afterwards");
+    }
+
+    @Test
+    void aClusterWithTheDoubleWritePassesEveryHop() {
         for (long seed = 0; seed < 8; seed++) {
-            Simulation simulation = on1xStore(seed);
+            Simulation simulation = withDoubleWrite(seed);
             Result result = simulation.upgrade();
             assertEnds(simulation, result, Outcome.UPGRADED, "2.5.1", "seed " + seed);
-            assertThat(simulation.cluster.swaps.left.instanceCount()).isPositive();
-            assertHolds(simulation, simulation.cluster.swaps.left, "seed " + seed);
+            assertThat(simulation.cluster.swaps.stores).isEqualTo(Stores.CLOSED);
             assertThat(
                             result.progress().steps().stream()
                                     .filter(Step::swapsForward)
@@ -90,7 +103,7 @@ class SwapTest {
         boolean killed = true;
         // the later hops repeat the first
         for (int change = 0; killed && change < 200; change += 2) {
-            Simulation simulation = on1xStore(change % 3);
+            Simulation simulation = withDoubleWrite(change % 3);
             killed = simulation.isKilledAt(change, simulation::upgrade);
             assertEnds(
                     simulation,
@@ -98,7 +111,7 @@ class SwapTest {
                     Outcome.UPGRADED,
                     "2.5.1",
                     "change " + change);
-            assertHolds(simulation, simulation.cluster.swaps.left, "change " + change);
+            
         }
         assertThat(killed).isTrue();
     }
@@ -178,7 +191,7 @@ class SwapTest {
 
     @Test
     void noStepWithoutAWayBackIsTakenUnconfirmed() {
-        Simulation open = on1xStore(1);
+        Simulation open = withDoubleWrite(1);
         open.confirms = false;
         assertThat(open.upgrade().outcome()).isEqualTo(Outcome.UNCONFIRMED);
         assertThat(open.cluster.swaps.stores.isClosed()).isFalse();
@@ -239,7 +252,7 @@ class SwapTest {
 
     @Test
     void anInstanceThatOnlyTheUnusedStoreHasIsNamed() {
-        Simulation simulation = on1xStore(1);
+        Simulation simulation = withDoubleWrite(1);
         simulation.cluster.swaps.stores = new Stores(true, true);
         InstanceKey key =
                 new InstanceKey(

@@ -14,11 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/**
- * The persistent instances in one of the two stores of Nacos 2.0.2 to 2.1, whether or not the
- * server answers its clients from that store.
- */
-public record StoreApi(Transport transport, boolean of2x) {
+/** The persistent instances in the 1.x store of Nacos 2.0.2 to 2.1, which clients may not see. */
+public record StoreApi(Transport transport) {
 
     private static final String INSTANCE = "/v1/ns/upgrade/ops/instance";
 
@@ -52,7 +49,7 @@ public record StoreApi(Transport transport, boolean of2x) {
         ServerReply reply = transport.send(inStore(instances().call("GET", INSTANCE, instance)));
         if (reply.status() == 404
                 || (reply.status() == 500
-                        && reply.text().matches("(?s).*no (service|ips|matched ip) .*"))) {
+                        && reply.text().matches("(?s).*(no (service|ips|matched ip) |service not found).*"))) {
             return Optional.empty();
         }
         JsonNode json = reply.json();
@@ -63,32 +60,11 @@ public record StoreApi(Transport transport, boolean of2x) {
                         instance.key(), json.path("weight").asDouble(1), false, metadata));
     }
 
-    public void put(InstanceRecord instance) throws IOException {
-        instances()
-                .send(
-                        inStore(
-                                instances()
-                                        .withFields("POST", INSTANCE, instance, instance.enabled())
-                                        .inQuery("healthy", Boolean.toString(instance.healthy()))));
-    }
-
-    public void remove(InstanceKey key) throws IOException {
-        instances()
-                .send(
-                        inStore(
-                                instances()
-                                        .call(
-                                                "DELETE",
-                                                INSTANCE,
-                                                InstanceRecord.persistent(
-                                                        key, 1, true, Map.of()))));
-    }
-
     private Instances instances() {
         return new Instances(transport);
     }
 
     private ServerCall inStore(ServerCall call) {
-        return call.inQuery("ver", of2x ? "v2" : "v1");
+        return call.inQuery("ver", "v1");
     }
 }

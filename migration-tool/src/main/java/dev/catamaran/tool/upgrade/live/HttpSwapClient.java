@@ -63,15 +63,15 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     }
 
     @Override
-    public RegistryTable store(String address, boolean of2x, RegistryTable known)
+    public RegistryTable store1x(String address, RegistryTable known)
             throws IOException {
         ServerApi.Upgrade metrics = metrics(address);
         Set<ServiceKey> services = new TreeSet<>(known.entries().keySet());
         services.addAll(LiveRegistry.connect(server(address), Set.of(), PARALLEL).serviceKeys());
-        (of2x ? metrics.onlyV2() : metrics.onlyV1())
+        metrics.onlyV1()
                 .forEach(name -> services.add(ServiceKey.parse(name)));
         services.removeIf(key -> key.group().equals(Canary.GROUP));
-        StoreApi store = new StoreApi(server(address)::once, of2x);
+        StoreApi store = new StoreApi(server(address)::once);
         RegistryTable table = RegistryTable.EMPTY;
         for (List<InstanceRecord> instances :
                 Parallel.map(
@@ -88,18 +88,6 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
             }
         }
         return table;
-    }
-
-    @Override
-    public void writeTo2xStore(String address, RecordChanges changes) throws IOException {
-        StoreApi store = new StoreApi(server(address)::call, true);
-        // first, because an instance that moves to another cluster keeps its address
-        for (InstanceKey key : changes.removals()) {
-            store.remove(key);
-        }
-        for (InstanceRecord instance : changes.instances()) {
-            store.put(instance);
-        }
     }
 
     @Override
