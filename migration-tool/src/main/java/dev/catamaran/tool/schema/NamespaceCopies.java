@@ -7,8 +7,8 @@ import java.sql.Statement;
 
 /**
  * Nacos 3 keeps each config of the default namespace twice: under the tenant {@code ''}, which 2.x
- * uses, and under {@code public}. While only 2.x runs, the second falls behind. Nacos 3 then does not
- * start if users have written both, and brings back a config that they have deleted.
+ * uses, and under {@code public}. While only 2.x runs, the second falls behind. Nacos 3 then does
+ * not start if users have written both, and brings back a config that they have deleted.
  */
 public final class NamespaceCopies {
     /** The author by which Nacos 3 knows a copy, which it may overwrite. */
@@ -42,7 +42,8 @@ public final class NamespaceCopies {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             try (ResultSet copy =
-                    statement.executeQuery("SELECT 1 FROM config_info WHERE src_user = " + COPY + " LIMIT 1")) {
+                    statement.executeQuery(
+                            "SELECT 1 FROM config_info WHERE src_user = " + COPY + " LIMIT 1")) {
                 if (!copy.next()) {
                     return 0;
                 }
@@ -50,8 +51,15 @@ public final class NamespaceCopies {
             String sameGray = "e.gray_name = p.gray_name";
             return statement.executeUpdate(MARK.formatted("config_info", "TRUE", COPY))
                     + statement.executeUpdate(MARK.formatted("config_info_gray", sameGray, COPY))
-                    + statement.executeUpdate(DELETE.formatted("config_info", "TRUE", COPY, "NOT h.publish_type <=> 'gray'"))
-                    + statement.executeUpdate(DELETE.formatted("config_info_gray", sameGray, COPY, "h.gray_name = p.gray_name"));
+                    + statement.executeUpdate(
+                            DELETE.formatted(
+                                    "config_info", "TRUE", COPY, "NOT h.publish_type <=> 'gray'"))
+                    + statement.executeUpdate(
+                            DELETE.formatted(
+                                    "config_info_gray",
+                                    sameGray,
+                                    COPY,
+                                    "h.gray_name = p.gray_name"));
         } catch (SQLException e) {
             throw database.failure(e);
         }

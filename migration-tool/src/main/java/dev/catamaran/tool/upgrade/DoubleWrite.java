@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
@@ -18,11 +20,11 @@ import java.util.TreeSet;
 /**
  * Closes the double write of a Nacos 2.0 or 2.1 cluster. That drops the 1.x store at once, with any
  * write that it has just acknowledged, so every server must serve from its 2.x store before. Nacos
- * compares only the sizes of the two stores, so the instances are compared here.
+ * compares only the sizes of the two stores, so the records are compared here.
  */
 record DoubleWrite(Observer observer) {
 
-    /** The key by which the operator accepts that instances of an unused 1.x store stay behind. */
+    /** The key by which the operator accepts that records of an unused 1.x store stay behind. */
     static final String STORES_DIFFER = "stores-differ";
 
     /** Nacos reads the switch every 5 s. */
@@ -53,17 +55,34 @@ record DoubleWrite(Observer observer) {
     }
 
     /**
-     * A check that the 1.x store of a server that serves from 2.x has no instance of its own. Nacos
-     * copies with a delay, so only an instance that is there in two readings counts.
+     * A check that the 1.x store of a server that serves from 2.x has no record of its own. Nacos
+     * copies with a delay, so only a record that is there in two readings counts.
      */
     Observer.Check nothingOnlyIn1x(String node) {
         List<Set<String>> last = new ArrayList<>();
         return () -> {
             RegistryTable served = observer.cluster().inventory(node).records();
             Set<String> only = new TreeSet<>();
-            RecordChanges.ofInstances(client().store1x(node, served), served)
+            RegistryTable unused = client().store1x(node, served);
+            RecordChanges.ofInstances(unused, served)
                     .removals()
                     .forEach(key -> only.add(key.toString()));
+            unused.entries().values().stream()
+                    .map(ServiceEntry::service)
+                    .filter(DoubleWrite::hasSettings)
+                    .filter(
+                            service ->
+                                    served.entry(service.key())
+                                            .filter(entry -> !hasSettings(entry.service()))
+                                            .isPresent())
+                    .forEach(
+                            service ->
+                                    only.add(
+                                            "%s with protectThreshold %s and metadata %s"
+                                                    .formatted(
+                                                            service.key(),
+                                                            service.protectThreshold(),
+                                                            service.metadata())));
             last.add(0, Set.copyOf(only));
             if (last.size() > 1) {
                 only.retainAll(last.get(1));
@@ -71,9 +90,14 @@ record DoubleWrite(Observer observer) {
             return only.isEmpty()
                     ? List.of()
                     : List.of(
-                            "%d persistent instances are only in the 1.x store of %s, which clients no longer see: %s"
+                            "%d persistent instances or service settings are only in the 1.x store of %s, which clients no longer see: %s"
                                     .formatted(only.size(), node, Baseline.some(only)));
         };
+    }
+
+    /** When Nacos moves to its 2.x store, it can leave these behind. */
+    private static boolean hasSettings(ServiceRecord service) {
+        return service.protectThreshold() != 0 || !service.metadata().isEmpty();
     }
 
     /** Takes the step. */
@@ -89,7 +113,9 @@ record DoubleWrite(Observer observer) {
                     if (!on1x.isEmpty()) {
                         return List.of(on1x + " serve from the 1.x store; see catamaran doctor");
                     }
-                    return acceptsDifferences || job.mark(JobProgress.ORDERED).isPresent() || !stores.containsKey(node)
+                    return acceptsDifferences
+                                    || job.mark(JobProgress.ORDERED).isPresent()
+                                    || !stores.containsKey(node)
                             ? List.of()
                             : unused.problems();
                 });

@@ -349,7 +349,7 @@ public final class Driver {
             case DOUBLE_WRITE -> {
                 begin(step);
                 new DoubleWrite(observer)
-                                .close(job, options.accepted().contains(DoubleWrite.STORES_DIFFER));
+                        .close(job, options.accepted().contains(DoubleWrite.STORES_DIFFER));
                 return gate.pass(step, allowedMissing);
             }
             case REBALANCE -> {

@@ -112,8 +112,12 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                     new Finding(
                             "",
                             "serves-from-1x",
-                            "the cluster still serves from its 1.x store, which Nacos 2.2 no longer reads",
-                            ("Nacos moves to its 2.x store by itself once both count the same services and instances. Repair the services that catamaran doctor --members %s names, and run the check again. Do not turn the double write off: that drops the 1.x store")
+                            "the cluster still serves from its 1.x store, which Nacos 2.2 no longer"
+                                    + " reads",
+                            ("Nacos moves to its 2.x store by itself once both count the same"
+                                 + " services and instances. Repair the services that catamaran"
+                                 + " doctor --members %s names, and run the check again. Do not"
+                                 + " turn the double write off: that drops the 1.x store")
                                     .formatted(on1x.get(0))));
         } else if (!on1x.isEmpty()) {
             findings.add(
@@ -134,7 +138,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                                 "",
                                 DoubleWrite.STORES_DIFFER,
                                 problem,
-                                "register again those that you need, and add --accept "
+                                "write again those that you need; to leave the others, add --accept"
+                                        + " "
                                         + DoubleWrite.STORES_DIFFER));
             }
         }

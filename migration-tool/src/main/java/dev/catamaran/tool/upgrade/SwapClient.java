@@ -13,7 +13,7 @@ public interface SwapClient {
     Stores stores(String address) throws IOException;
 
     /**
-     * The persistent instances in the 1.x store of such a server.
+     * The services and persistent instances in the 1.x store of such a server.
      *
      * @param known records that may be there; a disabled instance is found only by its key
      */

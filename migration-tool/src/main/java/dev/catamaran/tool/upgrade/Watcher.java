@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.Optional;
-
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.watch.Absences;
@@ -16,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -76,7 +75,7 @@ final class Watcher implements Observer.Alarm {
     synchronized void watch(boolean stopsTheStep, boolean withCanaries) {
         armed = stopsTheStep;
         sendsCanaries = withCanaries;
-reloadsConfigs = false;
+        reloadsConfigs = false;
         expected = Expectation.CALM;
         started = null;
         longestGaps.clear();
@@ -91,8 +90,8 @@ reloadsConfigs = false;
 
     /**
      * For the rest of this step, has the 2.x servers reload their configs at every reading. Nacos 3
-     * announces a change of the default namespace under another name, so they would learn of it only
-     * by their scan every 30 s.
+     * announces a change of the default namespace under another name, so they would learn of it
+     * only by their scan every 30 s.
      */
     void reloadConfigsOf2x() {
         reloadsConfigs = true;

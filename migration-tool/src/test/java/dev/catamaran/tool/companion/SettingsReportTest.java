@@ -53,12 +53,17 @@ class SettingsReportTest {
     void theMetricsRouteThatNacos20HasInItsJarStaysOn() throws Exception {
         release = "2.0.4";
         Path saved = Files.write(folder.resolve("saved.json"), process("", "", "").toJson());
-        Files.writeString(saved, Files.readString(saved).replace("management.endpoints", "#management.endpoints"));
+        Files.writeString(
+                saved,
+                Files.readString(saved).replace("management.endpoints", "#management.endpoints"));
         Path nacos = CompanionFiles.distribution(folder, "2.3.2");
 
-        SuccessorSettings.write(nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()));
+        SuccessorSettings.write(
+                nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()));
 
-        assertThat(nacos.resolve("conf/application.properties")).content().contains("exposure.include=prometheus,health");
+        assertThat(nacos.resolve("conf/application.properties"))
+                .content()
+                .contains("exposure.include=prometheus,health");
     }
 
     @Test

@@ -476,23 +476,37 @@ abstract class SchemaMigrationContract {
     void copiesOfNacos3FollowWhat2xHasDoneSinceAndNothingElseChanges() throws Exception {
         TestDatabase database = TestDatabase.create(server, ReleasedSchemas.of("2.3.2"));
         apply(database.nacos(), SILENT);
-        String insert = "INSERT INTO config_info (data_id, group_id, tenant_id, content, md5, src_user, gmt_modified) VALUES ";
-        database.execute(insert + """
-                ('changed', 'G', 'public', '', 'a', 'ops', '2026-01-01'), ('changed', 'G', '', '', 'b', 'ops', '2026-01-02'),
-                ('newer', 'G', 'public', '', 'a', 'ops', '2026-01-02'), ('newer', 'G', '', '', 'b', 'ops', '2026-01-01')
-                """);
+        String insert =
+                "INSERT INTO config_info (data_id, group_id, tenant_id, content, md5, src_user,"
+                        + " gmt_modified) VALUES ";
+        database.execute(
+                insert
+                        + """
+                        ('changed', 'G', 'public', '', 'a', 'ops', '2026-01-01'), ('changed', 'G', '', '', 'b', 'ops', '2026-01-02'),
+                        ('newer', 'G', 'public', '', 'a', 'ops', '2026-01-02'), ('newer', 'G', '', '', 'b', 'ops', '2026-01-01')
+                        """);
         assertThat(NamespaceCopies.sync(database.nacos())).as("Nacos 3 never ran").isZero();
 
-        database.execute(insert + """
-                ('deleted', 'G', 'public', '', 'a', 'nacos_namespace_migrate', '2026-01-01'),
-                ('cleared', 'G', 'public', '', 'a', 'nacos_namespace_migrate', '2026-01-01');
-                INSERT INTO his_config_info (id, data_id, group_id, tenant_id, content, op_type, gmt_modified)
-                  VALUES (0, 'deleted', 'G', '', '', 'D', '2026-01-02'), (0, 'cleared', 'G', '', '', 'D', '2025-01-01')
-                """);
+        database.execute(
+                insert
+                        + """
+                        ('deleted', 'G', 'public', '', 'a', 'nacos_namespace_migrate', '2026-01-01'),
+                        ('cleared', 'G', 'public', '', 'a', 'nacos_namespace_migrate', '2026-01-01');
+                        INSERT INTO his_config_info (id, data_id, group_id, tenant_id, content, op_type, gmt_modified)
+                          VALUES (0, 'deleted', 'G', '', '', 'D', '2026-01-02'), (0, 'cleared', 'G', '', '', 'D', '2025-01-01')
+                        """);
 
         assertThat(NamespaceCopies.sync(database.nacos())).isEqualTo(2);
-        assertThat(database.query("SELECT CONCAT_WS(' ', data_id, tenant_id, src_user) FROM config_info"))
-                .containsExactlyInAnyOrder("changed public nacos_namespace_migrate", "changed  ops", "newer public ops", "newer  ops", "cleared public nacos_namespace_migrate");
+        assertThat(
+                        database.query(
+                                "SELECT CONCAT_WS(' ', data_id, tenant_id, src_user) FROM"
+                                        + " config_info"))
+                .containsExactlyInAnyOrder(
+                        "changed public nacos_namespace_migrate",
+                        "changed  ops",
+                        "newer public ops",
+                        "newer  ops",
+                        "cleared public nacos_namespace_migrate");
     }
 
     private static void assertRefused(TestDatabase database, NacosDatabase as, String reason)

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -111,7 +113,6 @@ class SwapTest {
                     Outcome.UPGRADED,
                     "2.5.1",
                     "change " + change);
-            
         }
         assertThat(killed).isTrue();
     }
@@ -260,6 +261,19 @@ class SwapTest {
         simulation.cluster.swaps.unused =
                 RegistryTable.EMPTY.with(InstanceRecord.persistent(key, 1, true, new TreeMap<>()));
         assertThat(simulation.upgrade().message()).contains("stores-differ", "forgotten");
+        assertThat(simulation.cluster.changes).isZero();
+    }
+
+    @Test
+    void settingsThatOnlyThe1xStoreHasAreNamed() {
+        Simulation simulation = withDoubleWrite(1);
+        ServiceKey served = simulation.cluster.acknowledged.entries().keySet().iterator().next();
+        simulation.cluster.swaps.unused =
+                RegistryTable.EMPTY.with(
+                        ServiceEntry.of(ServiceRecord.of(served, 0.6f, new TreeMap<>())));
+
+        assertThat(simulation.upgrade().message())
+                .contains("stores-differ", "protectThreshold 0.6");
         assertThat(simulation.cluster.changes).isZero();
     }
 }

@@ -53,7 +53,11 @@ final class SchemaApplyCommand implements Callable<Integer> {
                             + " wait behind it. Default: ${DEFAULT-VALUE}.")
     private long lockWait = SchemaMigration.DEFAULT_LOCK_WAIT.toSeconds();
 
-    @Option(names = "--sync-copies", description = "After a rollback from Nacos 3: let its copies of the default namespace follow what 2.x has changed or deleted since.")
+    @Option(
+            names = "--sync-copies",
+            description =
+                    "After a rollback from Nacos 3: let its copies of the default namespace follow"
+                            + " what 2.x has changed or deleted since.")
     private boolean syncCopies;
 
     @Option(names = "--json", description = "Print one JSON object on standard output.")
@@ -67,7 +71,8 @@ final class SchemaApplyCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--lock-wait takes 1 to " + MAX_LOCK_WAIT + " seconds");
         }
-        SchemaApplyJob order = new SchemaApplyJob(options.target(), to, create, lockWait, syncCopies);
+        SchemaApplyJob order =
+                new SchemaApplyJob(options.target(), to, create, lockWait, syncCopies);
         Replies replies = new Replies(spec, json);
         return HomeRun.of(spec, replies, order, HomeJob.of(journals, order, replies));
     }

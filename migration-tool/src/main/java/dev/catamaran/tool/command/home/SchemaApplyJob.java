@@ -1,12 +1,11 @@
 package dev.catamaran.tool.command.home;
 
-import dev.catamaran.tool.schema.NamespaceCopies;
-
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.rebuild.disk.Watch;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.NacosDatabase;
+import dev.catamaran.tool.schema.NamespaceCopies;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaMigration;
 import dev.catamaran.tool.schema.SchemaPlan;
@@ -21,7 +20,12 @@ import java.util.SortedMap;
 
 /** The job of {@code schema apply}. */
 record SchemaApplyJob(
-        DatabaseOptions.Target target, MemberVersion to, boolean create, long lockWaitSeconds, boolean syncCopies) implements HomeOrder {
+        DatabaseOptions.Target target,
+        MemberVersion to,
+        boolean create,
+        long lockWaitSeconds,
+        boolean syncCopies)
+        implements HomeOrder {
 
     static final String VERB = "schema apply";
 
@@ -36,7 +40,8 @@ record SchemaApplyJob(
                                                 from.text("url"), from.path("home")),
                                         version,
                                         from.text("create").orElse("").equals("true"),
-                                        Long.parseLong(from.text("lock-wait").orElseThrow()), from.text("sync-copies").isPresent()));
+                                        Long.parseLong(from.text("lock-wait").orElseThrow()),
+                                        from.text("sync-copies").isPresent()));
     }
 
     @Override
@@ -53,7 +58,7 @@ record SchemaApplyJob(
                         .with("create", Boolean.toString(create))
                         .with("lock-wait", Long.toString(lockWaitSeconds));
         HomeOrders.Arguments all = syncCopies ? arguments.with("sync-copies", "true") : arguments;
-return target.url().map(url -> all.with("url", url)).orElse(all).map();
+        return target.url().map(url -> all.with("url", url)).orElse(all).map();
     }
 
     @Override
@@ -85,7 +90,15 @@ return target.url().map(url -> all.with("url", url)).orElse(all).map();
                 }
             }
             int synced = syncCopies ? NamespaceCopies.sync(database) : 0;
-            return replies.done( List.of( "%s fits Nacos %s. Changes made: %d." .formatted(database.place(), to, changes.size()) + (synced == 0 ? "" : " Copies of Nacos 3 marked or deleted: " + synced + ".")),
+            return replies.done(
+                    List.of(
+                            "%s fits Nacos %s. Changes made: %d."
+                                            .formatted(database.place(), to, changes.size())
+                                    + (synced == 0
+                                            ? ""
+                                            : " Copies of Nacos 3 marked or deleted: "
+                                                    + synced
+                                                    + ".")),
                     SchemaReport.of(database).warnings(),
                     Map.of("changes", changes));
         } catch (SchemaException e) {

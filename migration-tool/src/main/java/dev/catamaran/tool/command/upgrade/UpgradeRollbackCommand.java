@@ -11,7 +11,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "rollback",
         description = {
-            "Returns the servers to their earlier release.", "", "A staged upgrade returns to Nacos 1.x from any step before FINALIZED.",
+            "Returns the servers to their earlier release.",
+            "",
+            "A staged upgrade returns to Nacos 1.x from any step before FINALIZED.",
             "",
             "While a Nacos 1.x server remains, members go back one at a time. After that all"
                     + " servers restart together, and the registry is down meanwhile.",

@@ -94,7 +94,9 @@ public record Instances(Transport transport, ServerKind kind) {
 
     /** The request of {@link #deregister}. */
     public ServerCall removal(InstanceRecord instance) {
-        return needsV1(instance) ? new Instances(transport).removal(instance) : call("DELETE", clientPath(), instance);
+        return needsV1(instance)
+                ? new Instances(transport).removal(instance)
+                : call("DELETE", clientPath(), instance);
     }
 
     /**

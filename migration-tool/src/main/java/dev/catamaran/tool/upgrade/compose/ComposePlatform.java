@@ -263,7 +263,9 @@ public final class ComposePlatform implements Platform {
                                     "--home",
                                     HOME,
                                     "--to",
-                                    version, "--sync-copies", "--journal",
+                                    version,
+                                    "--sync-copies",
+                                    "--journal",
                                     Workspace.MOUNTED + "/journal"));
                 }
                 case START_COMPANION ->

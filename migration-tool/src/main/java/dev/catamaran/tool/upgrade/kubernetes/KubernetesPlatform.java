@@ -218,7 +218,14 @@ public final class KubernetesPlatform implements Platform {
                             "dump",
                             "--out",
                             workspace.backup("database", ".sql").toString());
-            case SCHEMA -> schema(name, address, "apply", "--to", workspace.nacos2Version(), "--sync-copies");
+            case SCHEMA ->
+                    schema(
+                            name,
+                            address,
+                            "apply",
+                            "--to",
+                            workspace.nacos2Version(),
+                            "--sync-copies");
             case PROVE_NACOS2 -> {
                 // the check has made sure that all pods have the same settings
                 if (!proved) {

@@ -4,6 +4,7 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ClusterRecord;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.Parallel;
@@ -63,16 +64,18 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     }
 
     @Override
-    public RegistryTable store1x(String address, RegistryTable known)
-            throws IOException {
+    public RegistryTable store1x(String address, RegistryTable known) throws IOException {
         ServerApi.Upgrade metrics = metrics(address);
         Set<ServiceKey> services = new TreeSet<>(known.entries().keySet());
         services.addAll(LiveRegistry.connect(server(address), Set.of(), PARALLEL).serviceKeys());
-        metrics.onlyV1()
-                .forEach(name -> services.add(ServiceKey.parse(name)));
+        metrics.onlyV1().forEach(name -> services.add(ServiceKey.parse(name)));
         services.removeIf(key -> key.group().equals(Canary.GROUP));
         StoreApi store = new StoreApi(server(address)::once);
         RegistryTable table = RegistryTable.EMPTY;
+        for (ServiceRecord service :
+                Parallel.map(List.copyOf(services), PARALLEL, store::settings)) {
+            table = table.with(ServiceEntry.of(service));
+        }
         for (List<InstanceRecord> instances :
                 Parallel.map(
                         List.copyOf(services),

@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.live.nacos.Generation;
-
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.Phase;
@@ -9,6 +7,7 @@ import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.MemberStatus;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.ClusterApi.Node;
+import dev.catamaran.tool.live.nacos.Generation;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
@@ -116,7 +115,9 @@ record NodeReader(
             state = new ServerApi(anonymous::probe, ServerKind.ANY_WITH_V3).state();
         }
         known.set(
-                state.version().startsWith("3.") ? new ServerKind(Generation.V3X, state.version()) : ServerKind.ANY_WITH_V1);
+                state.version().startsWith("3.")
+                        ? new ServerKind(Generation.V3X, state.version())
+                        : ServerKind.ANY_WITH_V1);
         return state;
     }
 
