@@ -71,7 +71,10 @@ copy_example() {
     else
         local options="-D$FORM_SIZE -D$METRICS"
         # the applications have long metadata and a Chinese data id
-        [[ $(version "$nacos1") != 2.[3-9]* ]] || options+=" -Dnacos.core.param.check.enabled=false"
+        if [[ $(version "$nacos1") = 2.[3-9]* ]]; then
+            options+=" -Dnacos.core.param.check.enabled=false"
+            printf '\n%s' LANG=C.UTF-8 >>"$dir/project/env/nacos-$example.env"
+        fi
         printf '\n%s\n' "JAVA_OPT=$options" >>"$dir/project/env/nacos-$example.env"
     fi
 }
