@@ -14,12 +14,14 @@ import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
+import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.writers.Digests;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,6 +111,46 @@ class HandoverIT {
             LiveClusters.assertAllSayAfterStart(cluster, more);
             client.changeAndJudge(cluster.nodes());
         }
+    }
+
+    /** The runbook's way back from the hand-over, after Nacos has written logs and snapshots. */
+    @Test
+    @Tag("full")
+    void membersReturnWithWhatNacos2HasWritten() throws Exception {
+        NacosServer nacos = RealServers.nacos("2.5.0").withExternalDatabase();
+        CatamaranServer member = new CatamaranServer(Distribution.here().server(), List.of());
+        try (ServerCluster cluster = ClusterPlan.of(member, 3).prepare()) {
+            begin(cluster);
+            GoldenLoad.into(cluster.node(0).api());
+            RegistryDump expected = GoldenLoad.expected();
+            for (ServerKind next : List.of(nacos, member)) {
+                for (ServerNode node : cluster.nodes()) {
+                    if (node.kind().equals(nacos)) {
+                        takeSnapshot(node);
+                    }
+                    assertThat(node.stop()).as("%s ends by itself", node).isTrue();
+                    node.become(next);
+                    node.start();
+                    node.awaitUp(UP);
+                    LiveClusters.assertSaysAfterStart(node, expected);
+                    expected = GoldenLoad.oneMore(node.api(), expected);
+                    client.changeAndJudge(cluster.nodes());
+                }
+            }
+            LiveClusters.assertAllSayAfterStart(cluster, expected);
+            for (ServerNode node : cluster.nodes()) {
+                assertThat(node.api().get(SWITCHES, Map.of()).text())
+                        .contains("\"defaultCacheMillis\":" + CACHE_MILLIS);
+            }
+        }
+    }
+
+    private static void takeSnapshot(ServerNode node) throws IOException {
+        URI address = URI.create("http://" + node.address());
+        String order =
+                "{\"command\":\"doSnapshot\",\"value\":\"%s:%d\"}"
+                        .formatted(address.getHost(), address.getPort() - 1000);
+        assertThat(node.api().post("/v1/core/ops/raft", order).text()).contains("\"code\":200");
     }
 
     private void handOver(String version, List<Home> homes, int instances) throws Exception {

@@ -215,7 +215,7 @@ class StoppedHomeExportIT {
         }
     }
 
-    private static void snapshot(ServerNode node, String version) throws IOException {
+    static void snapshot(ServerNode node, String version) throws IOException {
         String path = version.startsWith("3.") ? "/v3/admin/core/ops/raft" : "/v1/core/ops/raft";
         String order = "{\"command\":\"doSnapshot\",\"value\":\"%s\"}";
         int colon = node.address().lastIndexOf(':');
@@ -225,7 +225,7 @@ class StoppedHomeExportIT {
     }
 
     /** Servers apply writes a moment after they acknowledge them. */
-    private static RegistryDump settledAnswers(ServerNode node, String version) {
+    static RegistryDump settledAnswers(ServerNode node, String version) {
         List<RegistryDump> seen = new ArrayList<>();
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(2))
