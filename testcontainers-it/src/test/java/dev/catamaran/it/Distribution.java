@@ -17,22 +17,43 @@ import java.util.stream.Stream;
 /** The packed jars of this build, started as the launcher starts them. */
 public final class Distribution {
 
-    private final Path root;
+    /** System property: an unpacked release archive, whose jars run in place of the checkout's. */
+    private static final String INSTALLATION = "catamaran.it.installation";
 
-    private Distribution(Path root) {
+    private final Path root;
+    private final Path server;
+    private final Path tool;
+    private final Path jvmOptions;
+
+    private Distribution(Path root, Path server, Path tool, Path jvmOptions) {
         this.root = root;
+        this.server = server;
+        this.tool = tool;
+        this.jvmOptions = jvmOptions;
     }
 
     /** The build this test belongs to. */
     public static Distribution here() {
+        Distribution built = at(Path.of(System.getProperty("catamaran.root", "..")));
+        String installation = System.getProperty(INSTALLATION, "");
+        if (installation.isEmpty()) {
+            return built;
+        }
+        Path server = built.root.resolve(installation).resolve("libexec/server");
         return new Distribution(
-                // processes run in their homes
-                Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath().normalize());
+                built.root, server, server.resolveSibling("tool"), server.resolve("jvm.options"));
     }
 
     /** The build in another checkout. */
-    static Distribution at(Path root) {
-        return new Distribution(root.toAbsolutePath().normalize());
+    static Distribution at(Path checkout) {
+        // processes run in their homes
+        Path root = checkout.toAbsolutePath().normalize();
+        Path server = root.resolve("compat-server/target");
+        return new Distribution(
+                root,
+                server,
+                root.resolve("migration-tool/target"),
+                server.resolve("classes/jvm.options"));
     }
 
     /** The root of the checkout. */
@@ -84,7 +105,7 @@ public final class Distribution {
                         LaunchSpec.QUICK,
                         "-XX:+UseSerialGC",
                         "-cp",
-                        classPath("migration-tool"),
+                        classPath(tool, "migration-tool"),
                         "dev.catamaran.tool.command.CatamaranTool"));
         command.addAll(List.of(args));
         return command;
@@ -102,13 +123,12 @@ public final class Distribution {
     private java.util.Map<String, String> serverProperties() throws IOException {
         return java.util.Map.of(
                 LaunchSpec.CLASS_PATH_PROPERTY,
-                classPath("compat-server"),
+                classPath(server, "compat-server"),
                 LaunchSpec.JVM_OPTIONS_PROPERTY,
-                root.resolve("compat-server/target/classes/jvm.options").toString());
+                jvmOptions.toString());
     }
 
-    private String classPath(String module) throws IOException {
-        Path target = root.resolve(module).resolve("target");
+    private static String classPath(Path target, String module) throws IOException {
         try (Stream<Path> files = Files.list(target)) {
             Path jar =
                     files.filter(file -> file.getFileName().toString().startsWith(module + "-"))

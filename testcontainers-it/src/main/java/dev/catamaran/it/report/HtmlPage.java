@@ -41,9 +41,11 @@ final class HtmlPage {
     static String of(Matrix matrix) {
         HtmlPage page = new HtmlPage(matrix);
         page.summary();
+        page.upgrades();
         page.drawn();
         page.stories();
         page.reasons("Failed", Trial.Result.FAILED);
+        page.reasons("Passed after a failure", Trial.Result.PASSED);
         page.reasons("Not run", Trial.Result.NOT_RUN);
         page.all();
         return page.out.append("</body></html>\n").toString();
@@ -62,6 +64,30 @@ final class HtmlPage {
                 ".</p>\n"
                         + "<p>A column is a version of real servers, or of homes that they wrote; a"
                         + " test stands under each that took part.</p>\n");
+    }
+
+    private void upgrades() {
+        if (matrix.upgrades().isEmpty()) {
+            return;
+        }
+        out.append("<table><thead><tr><th>Upgrade</th>");
+        for (Platform platform : Platform.values()) {
+            out.append("<th>").append(platform.title()).append("</th>");
+        }
+        out.append("</tr></thead><tbody>\n");
+        for (String upgrade : matrix.upgrades()) {
+            out.append("<tr><th scope=row>").append(text(upgrade)).append("</th>");
+            for (Platform platform : Platform.values()) {
+                Cell cell = matrix.cell(upgrade, platform);
+                if (cell.isEmpty()) {
+                    out.append("<td class=\"not-run\">not run</td>");
+                } else {
+                    cell(cell);
+                }
+            }
+            out.append("</tr>\n");
+        }
+        out.append("</tbody></table>\n");
     }
 
     private void drawn() {
@@ -124,7 +150,12 @@ final class HtmlPage {
     }
 
     private void reasons(String title, Trial.Result result) {
-        List<Trial> trials = matrix.of(result);
+        List<Trial> trials =
+                matrix.of(result).stream()
+                        .filter(
+                                trial ->
+                                        result != Trial.Result.PASSED || !trial.because().isEmpty())
+                        .toList();
         if (trials.isEmpty()) {
             return;
         }

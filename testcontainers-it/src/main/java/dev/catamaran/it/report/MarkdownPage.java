@@ -10,7 +10,9 @@ final class MarkdownPage {
 
     static String of(Matrix matrix) {
         StringBuilder out = new StringBuilder();
-        out.append(Words.summary(matrix)).append(".\n\n| Suite |");
+        out.append(Words.summary(matrix)).append(".\n");
+        upgrades(out, matrix);
+        out.append("\n| Suite |");
         List<String> columns = matrix.columns();
         columns.forEach(column -> out.append(' ').append(column).append(" |"));
         out.append("\n|---|").append("---|".repeat(columns.size())).append('\n');
@@ -38,6 +40,25 @@ final class MarkdownPage {
         return out.toString();
     }
 
+    private static void upgrades(StringBuilder out, Matrix matrix) {
+        if (matrix.upgrades().isEmpty()) {
+            return;
+        }
+        out.append("\n| Upgrade |");
+        for (Platform platform : Platform.values()) {
+            out.append(' ').append(platform.title()).append(" |");
+        }
+        out.append("\n|---|").append("---|".repeat(Platform.values().length)).append('\n');
+        for (String upgrade : matrix.upgrades()) {
+            out.append("| ").append(upgrade).append(" |");
+            for (Platform platform : Platform.values()) {
+                Cell cell = matrix.cell(upgrade, platform);
+                out.append(' ').append(cell.isEmpty() ? "not run" : cellText(cell)).append(" |");
+            }
+            out.append('\n');
+        }
+    }
+
     private static String cellText(Cell cell) {
         String text = cell.text() + ", " + Words.time(cell.seconds());
         return cell.result() == Trial.Result.FAILED ? "**" + text + "**" : text;
@@ -46,12 +67,15 @@ final class MarkdownPage {
     private static void reasons(StringBuilder out, Matrix matrix) {
         List<Trial> open =
                 matrix.trials().stream()
-                        .filter(trial -> trial.result() != Trial.Result.PASSED)
+                        .filter(
+                                trial ->
+                                        trial.result() != Trial.Result.PASSED
+                                                || !trial.because().isEmpty())
                         .toList();
         if (open.isEmpty()) {
             return;
         }
-        out.append("\n| Not passed | | Why |\n|---|---|---|\n");
+        out.append("\n| Not passed at once | | Why |\n|---|---|---|\n");
         for (Trial trial : open) {
             out.append("| `").append(trial.test()).append("` | ");
             out.append(Words.of(trial.result())).append(" | ");

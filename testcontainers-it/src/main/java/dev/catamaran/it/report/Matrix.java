@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record Matrix(List<Trial> trials) {
 
     /** The column of trials in which nobody but ours took part. */
-    static final String OURS_ALONE = "ours alone";
+    static final String OURS_ALONE = "Catamaran alone";
 
     private static final Comparator<Trial> ORDER =
             Comparator.comparing(Trial::suite).thenComparing(Trial::test).thenComparing(Trial::id);
@@ -65,7 +65,27 @@ record Matrix(List<Trial> trials) {
                         .toList());
     }
 
-    /** What a suite has shown with one version. */
+    /** The ways and versions that some test upgrades, on any platform. */
+    List<String> upgrades() {
+        return trials.stream()
+                .flatMap(trial -> trial.seen().ways().stream())
+                .flatMap(
+                        way ->
+                                Stream.of(Platform.values())
+                                        .flatMap(on -> on.upgradeOf(way).stream()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    Cell cell(String upgrade, Platform platform) {
+        return new Cell(
+                trials.stream()
+                        .filter(trial -> trial.seen().ways().contains(platform.way(upgrade)))
+                        .toList());
+    }
+
+    /** What a suite has shown with one version, or an upgrade on one platform. */
     record Cell(List<Trial> trials) {
 
         boolean isEmpty() {

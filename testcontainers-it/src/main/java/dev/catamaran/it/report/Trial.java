@@ -10,7 +10,7 @@ import static java.util.Objects.requireNonNull;
  * @param test its name for people
  * @param result how it ended
  * @param seconds how long it took
- * @param because why it failed or was not run; empty when it passed
+ * @param because why it failed or was not run; for a pass, why an earlier attempt failed, or empty
  * @param seen what it used and measured
  * @param build fingerprint of what was tested
  * @param at when it ended, in UTC, to the second

@@ -19,14 +19,19 @@ final class Words {
     }
 
     static String summary(Matrix matrix) {
-        long builds = matrix.trials().stream().map(Trial::build).distinct().count();
+        List<String> builds = matrix.trials().stream().map(Trial::build).distinct().toList();
         return "%d tests: %d passed, %d failed, %d not run%s"
                 .formatted(
                         matrix.trials().size(),
                         matrix.of(Trial.Result.PASSED).size(),
                         matrix.of(Trial.Result.FAILED).size(),
                         matrix.of(Trial.Result.NOT_RUN).size(),
-                        builds > 1 ? ", on " + builds + " builds" : "");
+                        builds.size() > 1
+                                ? ", on " + builds.size() + " builds"
+                                : builds.stream()
+                                        .map(build -> ", on " + build)
+                                        .findAny()
+                                        .orElse(""));
     }
 
     /** What took part in a trial, in which way and from which seeds. */
@@ -49,8 +54,8 @@ final class Words {
 
     /** Markup that tells how to run a suite. */
     static String notInThisRun(Suite suite) {
-        return "not in this run; <code>mvn -B verify -P%s</code> has it"
-                .formatted(suite == Suite.FIGURES ? "figures" : "full");
+        return "not in this run; <code>%s</code> has it"
+                .formatted(suite == Suite.FIGURES ? "mvn -B verify -Pfigures" : "release/check");
     }
 
     /** A line for each suite: what it has shown, and with whom. */

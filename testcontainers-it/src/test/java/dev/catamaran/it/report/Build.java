@@ -19,16 +19,20 @@ final class Build {
     /** System property: where the report goes. */
     private static final String FOLDER = "catamaran.it.report";
 
+    /** The commit of the product, if {@code release/check} runs the tests. */
+    private static final String COMMIT = System.getProperty("catamaran.it.commit", "");
+
+    /** Properties that do not change what a test does. */
+    private static final String NEUTRAL =
+            ".*\\.(report|resume|cache|pull|only|preferred-mode|commit|installation|archives|mysql|nacos-docker|nacos-k8s|images)";
+
     private static final List<String> PACKED = List.of("compat-server", "migration-tool");
 
     /** Read before any test can set a property. */
     private static final String OPTIONS =
             System.getProperties().stringPropertyNames().stream()
                     .filter(name -> name.matches("server\\.(image|address)|catamaran\\.it\\..+"))
-                    .filter(
-                            name ->
-                                    !name.matches(
-                                            ".*\\.(report|resume|cache|pull|only|preferred-mode)"))
+                    .filter(name -> !name.matches(NEUTRAL))
                     .sorted()
                     .map(name -> " -D" + name + "=" + withoutFolders(System.getProperty(name)))
                     .collect(Collectors.joining());
@@ -55,12 +59,16 @@ final class Build {
         return OPTIONS;
     }
 
+    static boolean isReleaseCheck() {
+        return !COMMIT.isEmpty();
+    }
+
     private static Pages make() {
         Path root = Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath();
         try {
             return new Pages(
                     Path.of(System.getProperty(FOLDER, "target/compatibility")).toAbsolutePath(),
-                    fingerprint(root),
+                    isReleaseCheck() ? "commit " + COMMIT : fingerprint(root),
                     PassedBefore.spansBuilds());
         } catch (IOException e) {
             throw new UncheckedIOException("no fingerprint of this build", e);
@@ -70,7 +78,7 @@ final class Build {
     private static String fingerprint(Path root) throws IOException {
         CRC32 sum = new CRC32();
         for (String module : PACKED) {
-            for (Path jar : ownJars(root.resolve(module).resolve("target"))) {
+            for (Path jar : jars(root.resolve(module).resolve("target"))) {
                 addEntries(jar, sum);
             }
         }
@@ -80,8 +88,7 @@ final class Build {
         return "%08x".formatted(sum.getValue());
     }
 
-    /** Jars of this project carry its version, those of others are named by theirs. */
-    private static List<Path> ownJars(Path target) throws IOException {
+    private static List<Path> jars(Path target) throws IOException {
         if (!Files.isDirectory(target)) {
             return List.of();
         }
@@ -96,9 +103,7 @@ final class Build {
                 Objects.requireNonNull(jar.getFileName(), "no name")
                         .toString()
                         .getBytes(StandardCharsets.UTF_8));
-        if (!jar.getFileName().toString().contains("SNAPSHOT")) {
-            return;
-        }
+
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
                 sum.update((entry.getName() + entry.getCrc()).getBytes(StandardCharsets.UTF_8));

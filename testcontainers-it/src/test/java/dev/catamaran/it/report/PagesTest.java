@@ -42,6 +42,36 @@ class PagesTest {
     }
 
     @Test
+    void anUpgradeHasACellForEachPlatformAndARetryShows() {
+        String upgrade = "rolling, 2.2.3 to 2.5";
+        Seen onHosts =
+                new Seen(
+                        List.of(),
+                        List.of("process", Platform.HOSTS.way(upgrade)),
+                        List.of(),
+                        List.of());
+        Trial retried =
+                new Trial(
+                        "a",
+                        Suite.WHOLE_UPGRADE,
+                        "a",
+                        Trial.Result.PASSED,
+                        7,
+                        "a lost write",
+                        onHosts,
+                        "commit abc",
+                        TIME);
+        Matrix matrix = new Matrix(List.of(retried));
+
+        assertThat(MarkdownPage.of(matrix))
+                .contains(
+                        "0 not run, on commit abc",
+                        "| " + upgrade + " | 1 passed, 7 s | not run | not run | not run |",
+                        "| `a` | passed | a lost write |");
+        assertThat(HtmlPage.of(matrix)).contains(upgrade, "Passed after a failure", "a lost write");
+    }
+
+    @Test
     void versionsAreOrderedByNumber() {
         assertThat(Matrix.compareVersions("2.10.0", "2.9.1")).isPositive();
         assertThat(Matrix.compareVersions("2.4.0.1", "2.4.1")).isNegative();

@@ -35,6 +35,6 @@ final class PassedBefore implements ExecutionCondition {
 
     /** Whether the results of other builds are kept. */
     static boolean spansBuilds() {
-        return System.getProperty(RESUME, "").equals("any");
+        return System.getProperty(RESUME, "").equals("any") && !Build.isReleaseCheck();
     }
 }

@@ -1,6 +1,7 @@
 package dev.catamaran.it.report;
 
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,19 +78,28 @@ public final class ReportListener implements TestExecutionListener {
     }
 
     private void report(TestIdentifier test, Trial.Result result, long seconds, String because) {
-        Optional<Suite> suite = test.getSource().flatMap(ReportListener::suite);
+        Optional<Suite> suite =
+                test.getSource()
+                        .flatMap(source -> annotation(source, InSuite.class))
+                        .map(InSuite::value);
         if (suite.isEmpty()) {
             return;
         }
         hasReported = true;
+        test.getSource()
+                .flatMap(source -> annotation(source, Upgrades.class))
+                .ifPresent(upgrade -> Witness.way(upgrade.on().way(upgrade.value())));
+        String id = test.getUniqueId() + Build.options();
         Trial trial =
                 new Trial(
-                        test.getUniqueId() + Build.options(),
+                        id,
                         suite.get(),
-                        name(test) + Build.options(),
+                        name(test) + (Build.isReleaseCheck() ? "" : Build.options()),
                         result,
                         seconds,
-                        withoutFolders(because),
+                        result == Trial.Result.PASSED
+                                ? earlierFailure(id)
+                                : withoutFolders(because),
                         Witness.take(),
                         Build.pages().build(),
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -118,19 +128,23 @@ public final class ReportListener implements TestExecutionListener {
                         Matcher.quoteReplacement(name + "/"));
     }
 
-    private static Optional<Suite> suite(TestSource source) {
-        Optional<InSuite> found = Optional.empty();
+    /** A resumed run repeats what failed, and a pass must not hide that it took two attempts. */
+    private static String earlierFailure(String id) {
+        return Build.pages()
+                .find(id)
+                .filter(earlier -> earlier.result() != Trial.Result.NOT_RUN)
+                .map(Trial::because)
+                .orElse("");
+    }
+
+    private static <A extends Annotation> Optional<A> annotation(TestSource source, Class<A> type) {
         if (source instanceof MethodSource method) {
-            found =
-                    AnnotationSupport.findAnnotation(method.getJavaMethod(), InSuite.class)
-                            .or(
-                                    () ->
-                                            AnnotationSupport.findAnnotation(
-                                                    method.getJavaClass(), InSuite.class));
-        } else if (source instanceof ClassSource whole) {
-            found = AnnotationSupport.findAnnotation(whole.getJavaClass(), InSuite.class);
+            return AnnotationSupport.findAnnotation(method.getJavaMethod(), type)
+                    .or(() -> AnnotationSupport.findAnnotation(method.getJavaClass(), type));
         }
-        return found.map(InSuite::value);
+        return source instanceof ClassSource whole
+                ? AnnotationSupport.findAnnotation(whole.getJavaClass(), type)
+                : Optional.empty();
     }
 
     /** For example {@code HandoverIT#realServersTakeOver [2] "2.4.3"}. */

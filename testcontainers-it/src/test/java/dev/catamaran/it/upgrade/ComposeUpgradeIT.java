@@ -6,7 +6,9 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +65,7 @@ class ComposeUpgradeIT {
                     .formatted(BAD_IMAGE, CATAMARAN_IMAGE);
 
     @Test
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.COMPOSE)
     void hostNamesWithUndoRollbackAndKill() throws IOException {
         play(
                 "hostname",
@@ -83,6 +86,7 @@ class ComposeUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.COMPOSE)
     void fixedAddresses() throws IOException {
         play(
                 "ip",
@@ -100,6 +104,7 @@ class ComposeUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "single, 1.4.2 to 2.5", on = Platform.COMPOSE)
     void singleServerOnDerby() throws IOException {
         ContainerRun.play(
                 "compose-single",
@@ -120,6 +125,7 @@ class ComposeUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "rolling, 2.5.1 to 3.0.3", on = Platform.COMPOSE)
     void rollTo3WithARollback() throws IOException {
         ContainerRun.play(
                 "compose-roll",

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Assumptions;
 record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
 
     private static final String MYSQL = "catamaran.it.mysql";
+    private static final String ARCHIVES = "catamaran.it.archives";
     private static final List<String> PROGRAMS =
             List.of("debootstrap", "systemd-nspawn", "nsenter", "ip", "nft", "ssh", "curl");
 
@@ -34,7 +35,7 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         return new HostsSupplies(
                 archive(version),
                 path(SuppliedNacos.property(1) + "-java", ""),
-                archive(2, ".tar.gz"),
+                archive(".tar.gz", SuppliedNacos.property(2)),
                 path(MYSQL, mysql));
     }
 
@@ -47,19 +48,24 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         }
     }
 
-    /** The supplied distribution of this release; that of 3.x is listed among those of 2.x. */
+    /** The supplied distribution of this release. */
     static Path archive(String version) throws IOException {
-        return archive(version.startsWith("1.") ? 1 : 2, "-" + version + ".tar.gz");
+        return archive(
+                "-" + version + ".tar.gz",
+                ARCHIVES,
+                SuppliedNacos.property(1),
+                SuppliedNacos.property(2));
     }
 
-    private static Path archive(int major, String ending) throws IOException {
-        String property = SuppliedNacos.property(major);
-        List<String> matching =
-                Stream.of(System.getProperty(property, "").split(",", -1))
-                        .filter(path -> path.endsWith(ending))
-                        .toList();
-        assume(!matching.isEmpty(), "-D" + property + " names no nacos-server*" + ending);
-        return existing(property, matching.get(0));
+    private static Path archive(String ending, String... properties) throws IOException {
+        for (String property : properties) {
+            for (String path : System.getProperty(property, "").split(",", -1)) {
+                if (path.endsWith(ending)) {
+                    return existing(property, path);
+                }
+            }
+        }
+        return abort("-D" + properties[0] + " names no nacos-server*" + ending);
     }
 
     static Path path(String property, String fallback) throws IOException {
@@ -85,9 +91,13 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
 
     private static void assume(boolean holds, String otherwise) {
         if (!holds) {
-            String why = otherwise + " (docs/how-to/test-the-whole-upgrade.md)";
-            System.err.println("NOT RUN, " + why);
-            Assumptions.abort(why);
+            abort(otherwise);
         }
+    }
+
+    private static <T> T abort(String reason) {
+        String why = reason + " (docs/how-to/test-the-whole-upgrade.md)";
+        System.err.println("NOT RUN, " + why);
+        return Assumptions.abort(why);
     }
 }

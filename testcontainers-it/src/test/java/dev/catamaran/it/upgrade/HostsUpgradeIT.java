@@ -4,7 +4,9 @@ import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.HostsRun.Setup;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
@@ -37,16 +39,22 @@ class HostsUpgradeIT {
     static Setup stock(String version, String formSize, String... options) {
         List<String> all = new ArrayList<>(List.of(options));
         all.addAll(List.of("setting=" + METRICS, "setting=" + formSize));
+        if (version.matches("2\\.[3-9].*")) {
+            // the applications have long metadata and a Chinese data id
+            all.add("setting=nacos.core.param.check.enabled=false");
+        }
         return new Setup(version, Duration.ofSeconds(2), all);
     }
 
     @Test
+    @Upgrades(value = "staged, 1.4.1 to 2.5", on = Platform.HOSTS)
     void stock141WithLoginsAndNoIdentity() throws IOException {
         HostsRun.play(
                 "1.4.1", stock("1.4.1", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
     }
 
     @Test
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.HOSTS)
     void stock142WithLoginsByOptionAndAnotherTimeZone() throws IOException {
         HostsRun.play(
                 "1.4.2",
@@ -55,6 +63,7 @@ class HostsUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "staged, 1.4.8 to 2.5", on = Platform.HOSTS)
     void stock148ByBareScriptWithoutLogins() throws IOException {
         HostsRun.play(
                 "1.4.8",
@@ -63,6 +72,7 @@ class HostsUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "staged, 1.3.2 to 2.5", on = Platform.HOSTS)
     void stock132WithLogins() throws IOException {
         HostsRun.play(
                 "1.3.2", stock("1.3.2", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
@@ -128,6 +138,7 @@ class HostsUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "staged, 1.4.1 to 2.5", on = Platform.HOSTS)
     void plantedFaultsAreNamedOrUndone() throws IOException {
         HostsRun.play(
                 "faults",
@@ -180,6 +191,7 @@ class HostsUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "rollback to 1.4", on = Platform.HOSTS)
     void bothRollbacksLoseNoWrite() throws IOException {
         HostsRun.play(
                 "rollbacks",

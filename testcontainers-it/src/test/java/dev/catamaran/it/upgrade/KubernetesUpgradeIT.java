@@ -5,7 +5,9 @@ import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
+import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,6 +51,7 @@ class KubernetesUpgradeIT {
 
     /** No volume for data, a fixed member list, and OrderedReady. */
     @Test
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.KUBERNETES)
     void quickStartWithUndoLostPodsAndRollback() throws IOException {
         play(
                 "quick-start",
@@ -75,6 +78,7 @@ class KubernetesUpgradeIT {
 
     /** Claims, peer-finder, and startup and liveness probes. */
     @Test
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.KUBERNETES)
     void chartWithAKilledDriver() throws IOException {
         play(
                 "chart",
@@ -89,6 +93,7 @@ class KubernetesUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "rolling, 2.3.2 to 2.5", on = Platform.KUBERNETES)
     void chartRolledWithARollback() throws IOException {
         Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
         ContainerRun.play(
@@ -109,6 +114,7 @@ class KubernetesUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "single, 1.4.2 to 2.5", on = Platform.KUBERNETES)
     void singleServerOfTheChart() throws IOException {
         Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
         ContainerRun.play(

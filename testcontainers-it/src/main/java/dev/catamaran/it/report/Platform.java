@@ -1,0 +1,34 @@
+package dev.catamaran.it.report;
+
+import java.util.Optional;
+
+/** Where the driver upgrades a cluster: a column of the matrix of upgrades. */
+public enum Platform {
+    HOSTS("hosts"),
+    COMPOSE("Compose"),
+    KUBERNETES("Kubernetes"),
+    OWN_COMMANDS("own commands");
+
+    private final String title;
+
+    Platform(String title) {
+        this.title = title;
+    }
+
+    String title() {
+        return title;
+    }
+
+    /** How an upgrade on this platform is written among the {@link Seen#ways} of a test. */
+    String way(String upgrade) {
+        return upgrade + " on " + title;
+    }
+
+    /** The reverse of {@link #way}; empty for a way that is no upgrade on this platform. */
+    Optional<String> upgradeOf(String way) {
+        String ending = way("");
+        return way.endsWith(ending)
+                ? Optional.of(way.substring(0, way.length() - ending.length()))
+                : Optional.empty();
+    }
+}
