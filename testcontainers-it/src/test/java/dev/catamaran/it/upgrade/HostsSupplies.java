@@ -95,7 +95,7 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         }
     }
 
-    private static <T> T abort(String reason) {
+    private static Path abort(String reason) {
         String why = reason + " (docs/how-to/test-the-whole-upgrade.md)";
         System.err.println("NOT RUN, " + why);
         return Assumptions.abort(why);
