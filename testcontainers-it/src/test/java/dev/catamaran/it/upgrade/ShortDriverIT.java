@@ -31,13 +31,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The whole of {@code catamaran upgrade} with applications, on servers from Maven Central: a Nacos
- * 2.0.4 that runs the code of 1.4, and 2.5.0. It has no deadlines, since it runs beside other
- * tests.
+ * {@code catamaran upgrade} with applications, on servers from Maven Central: a Nacos 2.0.4 that
+ * runs the code of 1.4, and 2.5.0. It stops after the first Nacos 2.x, except in {@code -Pfull}.
  */
 @InSuite(Suite.WHOLE_UPGRADE)
 class ShortDriverIT {
 
+    private static final boolean TO_THE_END = Boolean.getBoolean("catamaran.full");
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     @TempDir Path folder;
@@ -92,7 +92,9 @@ class ShortDriverIT {
     @Upgrades(value = "staged, 2.0.4 as 1.4 to 2.5", on = Platform.OWN_COMMANDS)
     void oneCommandTakesAClusterOf14ToNacos2() throws IOException {
         NacosServer old = RealServers.nacos("2.0.4").withExternalDatabase().as14();
-        NacosServer next = RealServers.nacos("2.5.0").withExternalDatabase();
+        NacosServer next = RealServers.nacos("2.5.0").withExternalDatabase()
+// as upgrade home for-nacos2 sets it
+.setting("nacos.core.param.check.enabled", "false");
         try (ServerCluster cluster = ClusterPlan.of(old, 3).prepare();
                 Operator operator = new Operator(folder, cluster.nodes(), Map.of())) {
             cluster.start();
@@ -116,8 +118,9 @@ class ShortDriverIT {
             }
 
             assertThat(acknowledged).hasSizeGreaterThan(10);
+            assertThat(cluster.nodes().stream().filter(node -> node.kind().equals(next)))
+                    .hasSize(TO_THE_END ? 3 : 1);
             for (ServerNode node : cluster.nodes()) {
-                assertThat(node.kind()).isEqualTo(next);
                 await().atMost(LIMIT)
                         .untilAsserted(
                                 () -> assertThat(listed(node, service)).containsAll(acknowledged));
@@ -135,13 +138,16 @@ class ShortDriverIT {
             writer.repeat(
                     Duration.ofSeconds(1),
                     () -> registers(cluster.node(writes.get() % 3), service));
-            Tool driver = operator.run(0, "--yes", "--json");
+            Tool driver =
+                    operator.run(
+                            0, "--yes", "--json", "--until", TO_THE_END ? "compare" : "nacos2-1");
 
             writer.assertNoFailure();
-            assertThat(driver.json().path("outcome").asString()).isEqualTo("UPGRADED");
+            assertThat(driver.json().path("outcome").asString())
+                    .isEqualTo(TO_THE_END ? "UPGRADED" : "PAUSED");
             assertThat(Path.of(driver.json().path("report").asString()))
                     .content()
-                    .contains("nacos2-3");
+                    .contains("nacos2-1");
         }
     }
 

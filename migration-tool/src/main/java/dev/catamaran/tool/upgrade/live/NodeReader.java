@@ -97,7 +97,7 @@ record NodeReader(
                         || isNobody(failure.getCause()));
     }
 
-    private boolean isMember() throws IOException {
+    boolean isMember() throws IOException {
         ServerCall live = ServerCall.atRoot("/catamaran/v1/healthz/live");
         ServerReply reply;
         try {
