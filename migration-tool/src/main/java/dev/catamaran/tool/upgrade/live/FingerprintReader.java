@@ -19,7 +19,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Probes how one server treats its clients. It leaves only a config canary behind. */
-record FingerprintReader(LiveServer anonymous, LiveServer server, ServerKind kind, boolean isMember) {
+record FingerprintReader(
+        LiveServer anonymous, LiveServer server, ServerKind kind, boolean isMember) {
 
     static final ServiceKey SERVICE = ServiceKey.of("", Canary.GROUP, "fingerprint");
 
@@ -45,7 +46,8 @@ record FingerprintReader(LiveServer anonymous, LiveServer server, ServerKind kin
         Map<String, String> switches = new ServerApi(server::once, kind).switches();
         // Nacos 2.1 without its 1.x store shows the defaults, whatever the switches are;
         // a member gives the same version, but shows them
-        if (!isMember && "false".equals(switches.get("doubleWriteEnabled"))
+        if (!isMember
+                && "false".equals(switches.get("doubleWriteEnabled"))
                 && new ServerApi(anonymous::probe).state().version().startsWith("2.1.")) {
             switches.clear();
         }

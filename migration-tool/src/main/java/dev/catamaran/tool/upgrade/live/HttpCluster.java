@@ -186,7 +186,9 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
             throws IOException, InterruptedException {
         NodeReader node = reader(address);
         try {
-            return new FingerprintReader(node.anonymous(), node.server(), node.kind(), node.isMember()).read(withConfigs);
+            return new FingerprintReader(
+                            node.anonymous(), node.server(), node.kind(), node.isMember())
+                    .read(withConfigs);
         } catch (IOException e) {
             throw new IOException(address + ": " + e.getMessage(), e);
         }
