@@ -115,7 +115,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                             "the cluster still serves from its 1.x store, which Nacos 2.2 no longer"
                                     + " reads",
                             ("Nacos moves to its 2.x store by itself once both count the same"
-                                 + " services and instances. Repair the services that catamaran"
+                                 + " services and instances, and can leave settings behind, so run"
+                                 + " catamaran export first. Repair the services that catamaran"
                                  + " doctor --members %s names, and run the check again. Do not"
                                  + " turn the double write off: that drops the 1.x store")
                                     .formatted(on1x.get(0))));

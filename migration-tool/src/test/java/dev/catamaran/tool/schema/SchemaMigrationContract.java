@@ -485,7 +485,7 @@ abstract class SchemaMigrationContract {
                         ('changed', 'G', 'public', '', 'a', 'ops', '2026-01-01'), ('changed', 'G', '', '', 'b', 'ops', '2026-01-02'),
                         ('newer', 'G', 'public', '', 'a', 'ops', '2026-01-02'), ('newer', 'G', '', '', 'b', 'ops', '2026-01-01')
                         """);
-        assertThat(NamespaceCopies.sync(database.nacos())).as("Nacos 3 never ran").isZero();
+        assertThat(DefaultNamespaceSync.sync(database.nacos())).as("Nacos 3 never ran").isZero();
 
         database.execute(
                 insert
@@ -496,7 +496,7 @@ abstract class SchemaMigrationContract {
                           VALUES (0, 'deleted', 'G', '', '', 'D', '2026-01-02'), (0, 'cleared', 'G', '', '', 'D', '2025-01-01')
                         """);
 
-        assertThat(NamespaceCopies.sync(database.nacos())).isEqualTo(2);
+        assertThat(DefaultNamespaceSync.sync(database.nacos())).isEqualTo(2);
         assertThat(
                         database.query(
                                 "SELECT CONCAT_WS(' ', data_id, tenant_id, src_user) FROM"

@@ -71,13 +71,13 @@ final class HtmlPage {
             return;
         }
         out.append("<table><thead><tr><th>Upgrade</th>");
-        for (Platform platform : Platform.values()) {
+        for (UpgradePlatform platform : UpgradePlatform.values()) {
             out.append("<th>").append(platform.title()).append("</th>");
         }
         out.append("</tr></thead><tbody>\n");
         for (String upgrade : matrix.upgrades()) {
             out.append("<tr><th scope=row>").append(text(upgrade)).append("</th>");
-            for (Platform platform : Platform.values()) {
+            for (UpgradePlatform platform : UpgradePlatform.values()) {
                 Cell cell = matrix.cell(upgrade, platform);
                 if (cell.isEmpty()) {
                     out.append("<td class=\"not-run\">not run</td>");

@@ -45,13 +45,13 @@ final class MarkdownPage {
             return;
         }
         out.append("\n| Upgrade |");
-        for (Platform platform : Platform.values()) {
+        for (UpgradePlatform platform : UpgradePlatform.values()) {
             out.append(' ').append(platform.title()).append(" |");
         }
-        out.append("\n|---|").append("---|".repeat(Platform.values().length)).append('\n');
+        out.append("\n|---|").append("---|".repeat(UpgradePlatform.values().length)).append('\n');
         for (String upgrade : matrix.upgrades()) {
             out.append("| ").append(upgrade).append(" |");
-            for (Platform platform : Platform.values()) {
+            for (UpgradePlatform platform : UpgradePlatform.values()) {
                 Cell cell = matrix.cell(upgrade, platform);
                 out.append(' ').append(cell.isEmpty() ? "not run" : cellText(cell)).append(" |");
             }

@@ -71,14 +71,14 @@ record Matrix(List<Trial> trials) {
                 .flatMap(trial -> trial.seen().ways().stream())
                 .flatMap(
                         way ->
-                                Stream.of(Platform.values())
+                                Stream.of(UpgradePlatform.values())
                                         .flatMap(on -> on.upgradeOf(way).stream()))
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    Cell cell(String upgrade, Platform platform) {
+    Cell cell(String upgrade, UpgradePlatform platform) {
         return new Cell(
                 trials.stream()
                         .filter(trial -> trial.seen().ways().contains(platform.way(upgrade)))

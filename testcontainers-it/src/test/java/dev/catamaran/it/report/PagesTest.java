@@ -47,7 +47,7 @@ class PagesTest {
         Seen onHosts =
                 new Seen(
                         List.of(),
-                        List.of("process", Platform.HOSTS.way(upgrade)),
+                        List.of("process", UpgradePlatform.HOSTS.way(upgrade)),
                         List.of(),
                         List.of());
         Trial retried =

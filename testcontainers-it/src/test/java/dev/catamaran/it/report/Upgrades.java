@@ -12,5 +12,5 @@ public @interface Upgrades {
     /** The way and the versions, such as {@code rolling, 2.2.3 to 2.5}. */
     String value();
 
-    Platform on();
+    UpgradePlatform on();
 }

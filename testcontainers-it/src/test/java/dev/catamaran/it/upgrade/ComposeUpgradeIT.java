@@ -6,8 +6,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class ComposeUpgradeIT {
                     .formatted(BAD_IMAGE, CATAMARAN_IMAGE);
 
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.COMPOSE)
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.COMPOSE)
     void hostNamesWithUndoRollbackAndKill() throws IOException {
         play(
                 "hostname",
@@ -86,7 +86,7 @@ class ComposeUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.COMPOSE)
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.COMPOSE)
     void fixedAddresses() throws IOException {
         play(
                 "ip",
@@ -104,7 +104,7 @@ class ComposeUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "single, 1.4.2 to 2.5", on = Platform.COMPOSE)
+    @Upgrades(value = "single, 1.4.2 to 2.5", on = UpgradePlatform.COMPOSE)
     void singleServerOnDerby() throws IOException {
         ContainerRun.play(
                 "compose-single",
@@ -125,7 +125,7 @@ class ComposeUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rolling, 2.5.1 to 3.0.3", on = Platform.COMPOSE)
+    @Upgrades(value = "rolling, 2.5.1 to 3.0.3", on = UpgradePlatform.COMPOSE)
     void rollTo3WithARollback() throws IOException {
         ContainerRun.play(
                 "compose-roll",

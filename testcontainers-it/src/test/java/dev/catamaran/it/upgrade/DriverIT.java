@@ -8,8 +8,8 @@ import dev.catamaran.history.instances.Recording.Role;
 import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.history.instances.Violation;
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.server.MariaDb;
 import dev.catamaran.it.server.SuppliedNacos;
@@ -49,14 +49,14 @@ class DriverIT {
 
     @ParameterizedTest
     @MethodSource(NACOS_1)
-    @Upgrades(value = "staged, a supplied 1.x to 2.5", on = Platform.OWN_COMMANDS)
+    @Upgrades(value = "staged, a supplied 1.x to 2.5", on = UpgradePlatform.OWN_COMMANDS)
     void oneCommandTakesTheClusterToNacos2(SuppliedNacos nacos) throws IOException {
         judge("driver", nacos, upgrade -> upgrade.operator.run(0, "--yes"));
     }
 
     @ParameterizedTest
     @MethodSource(NACOS_1)
-    @Upgrades(value = "staged, a supplied 1.x to 2.5", on = Platform.OWN_COMMANDS)
+    @Upgrades(value = "staged, a supplied 1.x to 2.5", on = UpgradePlatform.OWN_COMMANDS)
     void killsOfTheDriverAndANodeThatStaysDownLoseNothing(SuppliedNacos nacos) throws IOException {
         judge(
                 "driver-killed",
@@ -97,14 +97,14 @@ class DriverIT {
 
     @ParameterizedTest
     @MethodSource(NACOS_1)
-    @Upgrades(value = "rollback to 1.4", on = Platform.OWN_COMMANDS)
+    @Upgrades(value = "rollback to 1.4", on = UpgradePlatform.OWN_COMMANDS)
     void rollbackFromJraftEndsOnNacos1(SuppliedNacos nacos) throws IOException {
         rollBackFrom("jraft", nacos);
     }
 
     @ParameterizedTest
     @MethodSource(NACOS_1)
-    @Upgrades(value = "rollback to 1.4", on = Platform.OWN_COMMANDS)
+    @Upgrades(value = "rollback to 1.4", on = UpgradePlatform.OWN_COMMANDS)
     void rollbackFromOneMemberEndsOnNacos1(SuppliedNacos nacos) throws IOException {
         rollBackFrom("catamaran-1", nacos);
     }

@@ -4,8 +4,8 @@ import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.HostsRun.Setup;
 import dev.catamaran.it.upgrade.Observation.Kind;
@@ -47,14 +47,14 @@ class HostsUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 1.4.1 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "staged, 1.4.1 to 2.5", on = UpgradePlatform.HOSTS)
     void stock141WithLoginsAndNoIdentity() throws IOException {
         HostsRun.play(
                 "1.4.1", stock("1.4.1", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
     }
 
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.HOSTS)
     void stock142WithLoginsByOptionAndAnotherTimeZone() throws IOException {
         HostsRun.play(
                 "1.4.2",
@@ -63,7 +63,7 @@ class HostsUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 1.4.8 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "staged, 1.4.8 to 2.5", on = UpgradePlatform.HOSTS)
     void stock148ByBareScriptWithoutLogins() throws IOException {
         HostsRun.play(
                 "1.4.8",
@@ -72,7 +72,7 @@ class HostsUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 1.3.2 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "staged, 1.3.2 to 2.5", on = UpgradePlatform.HOSTS)
     void stock132WithLogins() throws IOException {
         HostsRun.play(
                 "1.3.2", stock("1.3.2", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
@@ -138,7 +138,7 @@ class HostsUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 1.4.1 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "staged, 1.4.1 to 2.5", on = UpgradePlatform.HOSTS)
     void plantedFaultsAreNamedOrUndone() throws IOException {
         HostsRun.play(
                 "faults",
@@ -191,7 +191,7 @@ class HostsUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rollback to 1.4", on = Platform.HOSTS)
+    @Upgrades(value = "rollback to 1.4", on = UpgradePlatform.HOSTS)
     void bothRollbacksLoseNoWrite() throws IOException {
         HostsRun.play(
                 "rollbacks",

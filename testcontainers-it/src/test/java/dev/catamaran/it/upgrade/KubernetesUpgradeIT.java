@@ -5,8 +5,8 @@ import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class KubernetesUpgradeIT {
 
     /** No volume for data, a fixed member list, and OrderedReady. */
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.KUBERNETES)
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.KUBERNETES)
     void quickStartWithUndoLostPodsAndRollback() throws IOException {
         play(
                 "quick-start",
@@ -78,7 +78,7 @@ class KubernetesUpgradeIT {
 
     /** Claims, peer-finder, and startup and liveness probes. */
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = Platform.KUBERNETES)
+    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.KUBERNETES)
     void chartWithAKilledDriver() throws IOException {
         play(
                 "chart",
@@ -93,7 +93,7 @@ class KubernetesUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rolling, 2.3.2 to 2.5", on = Platform.KUBERNETES)
+    @Upgrades(value = "rolling, 2.3.2 to 2.5", on = UpgradePlatform.KUBERNETES)
     void chartRolledWithARollback() throws IOException {
         Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
         ContainerRun.play(
@@ -114,7 +114,7 @@ class KubernetesUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "single, 1.4.2 to 2.5", on = Platform.KUBERNETES)
+    @Upgrades(value = "single, 1.4.2 to 2.5", on = UpgradePlatform.KUBERNETES)
     void singleServerOfTheChart() throws IOException {
         Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
         ContainerRun.play(

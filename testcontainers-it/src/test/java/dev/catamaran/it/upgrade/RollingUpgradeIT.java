@@ -6,8 +6,8 @@ import static dev.catamaran.it.upgrade.HostsUpgradeIT.stock;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class RollingUpgradeIT {
     private static final String LAST = "3.0.3";
 
     @Test
-    @Upgrades(value = "rolling, 2.0.4 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "rolling, 2.0.4 to 2.5", on = UpgradePlatform.HOSTS)
     void from204WithTheDoubleWrite() throws IOException {
         HostsRun.play(
                 "roll-2.0.4",
@@ -42,7 +42,7 @@ class RollingUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rolling, 2.0.4 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "rolling, 2.0.4 to 2.5", on = UpgradePlatform.HOSTS)
     void from204GrownFrom14() throws IOException {
         HostsRun.play(
                 "roll-2.0.4-grown",
@@ -74,7 +74,7 @@ class RollingUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rolling, 2.1.2 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "rolling, 2.1.2 to 2.5", on = UpgradePlatform.HOSTS)
     void from212WithoutLogins() throws IOException {
         HostsRun.play(
                 "roll-2.1.2",
@@ -87,7 +87,7 @@ class RollingUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rolling, 2.2.3 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "rolling, 2.2.3 to 2.5", on = UpgradePlatform.HOSTS)
     void from223WithAKill() throws IOException {
         HostsRun.play(
                 "roll-2.2.3",
@@ -113,7 +113,7 @@ class RollingUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "rolling, 2.5.1 to 3.0.3", on = Platform.HOSTS)
+    @Upgrades(value = "rolling, 2.5.1 to 3.0.3", on = UpgradePlatform.HOSTS)
     void from251To3() throws IOException {
         HostsRun.play(
                 "roll-2.5.1",

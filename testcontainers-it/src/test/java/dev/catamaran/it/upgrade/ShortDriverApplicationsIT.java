@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.raft.HomeOf14;
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.NacosClient;
@@ -87,7 +87,7 @@ class ShortDriverApplicationsIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 2.0.4 as 1.4 to 2.5", on = Platform.OWN_COMMANDS)
+    @Upgrades(value = "staged, 2.0.4 as 1.4 to 2.5", on = UpgradePlatform.OWN_COMMANDS)
     void oneCommandTakesAClusterOf14ToNacos2() throws IOException {
         NacosServer old = RealServers.nacos("2.0.4").withExternalDatabase().as14();
         NacosServer next =

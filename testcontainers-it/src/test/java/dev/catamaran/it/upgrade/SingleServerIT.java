@@ -4,8 +4,8 @@ import static dev.catamaran.it.upgrade.HostsUpgradeIT.FORM_SIZE;
 import static dev.catamaran.it.upgrade.HostsUpgradeIT.stock;
 
 import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Platform;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("alone")
 class SingleServerIT {
     @Test
-    @Upgrades(value = "single, 1.4.2 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "single, 1.4.2 to 2.5", on = UpgradePlatform.HOSTS)
     void from142OnDerby() throws IOException {
         HostsRun.play(
                 "single-1.4.2",
@@ -26,7 +26,7 @@ class SingleServerIT {
     }
 
     @Test
-    @Upgrades(value = "single, 2.0.4 to 2.5", on = Platform.HOSTS)
+    @Upgrades(value = "single, 2.0.4 to 2.5", on = UpgradePlatform.HOSTS)
     void from204OnMySql() throws IOException {
         HostsRun.play(
                 "single-2.0.4",

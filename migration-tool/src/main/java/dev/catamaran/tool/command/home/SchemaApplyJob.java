@@ -4,8 +4,8 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.rebuild.disk.Watch;
 import dev.catamaran.tool.schema.Change;
+import dev.catamaran.tool.schema.DefaultNamespaceSync;
 import dev.catamaran.tool.schema.NacosDatabase;
-import dev.catamaran.tool.schema.NamespaceCopies;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaMigration;
 import dev.catamaran.tool.schema.SchemaPlan;
@@ -89,7 +89,7 @@ record SchemaApplyJob(
                     migration.run(plan, progress(plan, watch));
                 }
             }
-            int synced = syncCopies ? NamespaceCopies.sync(database) : 0;
+            int synced = syncCopies ? DefaultNamespaceSync.sync(database) : 0;
             return replies.done(
                     List.of(
                             "%s fits Nacos %s. Changes made: %d."

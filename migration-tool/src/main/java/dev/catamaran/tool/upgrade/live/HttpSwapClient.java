@@ -19,6 +19,7 @@ import dev.catamaran.tool.live.nacos.StoreApi;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.schema.DefaultNamespaceSync;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.SwapClient;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
@@ -35,8 +36,6 @@ import java.util.function.Function;
 record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient {
 
     private static final int PARALLEL = 8;
-
-    private static final String COPY_AUTHOR = "nacos_namespace_migrate";
 
     private LiveServer server(String address) {
         return nodes.apply(address).server();
@@ -144,7 +143,8 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
                     unnamed.getOrDefault(
                             new ConfigKey("", key.group(), key.dataId()), named.getValue());
             // Nacos 3.x brings its own copies up to date, such as those of a step that was undone
-            if (!md5.equals(named.getValue()) && !configs.lastAuthor(key).equals(COPY_AUTHOR)) {
+            if (!md5.equals(named.getValue())
+                    && !configs.lastAuthor(key).equals(DefaultNamespaceSync.COPY_AUTHOR)) {
                 conflicts.add(key.group() + "/" + key.dataId());
             }
         }

@@ -10,11 +10,7 @@ import dev.catamaran.tool.live.VisibleRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The writes that turn one set of persistent records into another. Health does not count. */
@@ -66,13 +62,6 @@ public record RecordChanges(
                 && one.weight() == other.weight()
                 && one.enabled() == other.enabled()
                 && one.metadata().equals(other.metadata());
-    }
-
-    /** The keys of the instances that change. */
-    public Set<String> instanceKeys() {
-        return Stream.concat(instances.stream().map(InstanceRecord::key), removals.stream())
-                .map(InstanceKey::toString)
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     public int size() {

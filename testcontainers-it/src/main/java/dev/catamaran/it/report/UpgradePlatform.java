@@ -3,7 +3,7 @@ package dev.catamaran.it.report;
 import java.util.Optional;
 
 /** Where the driver upgrades a cluster: a column of the matrix of upgrades. */
-public enum Platform {
+public enum UpgradePlatform {
     HOSTS("hosts"),
     COMPOSE("Compose"),
     KUBERNETES("Kubernetes"),
@@ -11,7 +11,7 @@ public enum Platform {
 
     private final String title;
 
-    Platform(String title) {
+    UpgradePlatform(String title) {
         this.title = title;
     }
 

@@ -10,9 +10,11 @@ import java.sql.Statement;
  * uses, and under {@code public}. While only 2.x runs, the second falls behind. Nacos 3 then does
  * not start if users have written both, and brings back a config that they have deleted.
  */
-public final class NamespaceCopies {
+public final class DefaultNamespaceSync {
     /** The author by which Nacos 3 knows a copy, which it may overwrite. */
-    private static final String COPY = "'nacos_namespace_migrate'";
+    public static final String COPY_AUTHOR = "nacos_namespace_migrate";
+
+    private static final String COPY = "'" + COPY_AUTHOR + "'";
 
     private static final String MARK =
             """
@@ -30,11 +32,11 @@ public final class NamespaceCopies {
                 AND h.op_type = 'D' AND h.gmt_modified >= p.gmt_modified AND %4$s)
             """;
 
-    private NamespaceCopies() {}
+    private DefaultNamespaceSync() {}
 
     /**
      * Lets the next Nacos 3 take over what 2.x has changed or deleted since the last one ran. It
-     * changes no row that 2.x uses, and none at all if Nacos 3 has never run.
+     * changes only rows of the tenant {@code public}, and none at all if Nacos 3 has never run.
      *
      * @return the number of rows changed
      */
