@@ -88,6 +88,11 @@ final class VoteHandler {
         }
         context.saw(candidate);
         context.adoptBallot(pledge.ballot());
+        if (winsSplitVote(context, candidate, pledge)) {
+            // longer than a beat interval, in case the rival has won by another member's vote
+            context.leaderDueMs =
+                    Math.min(context.leaderDueMs, context.settings.beatIntervalMs() * 3 / 2);
+        }
         boolean free =
                 context.held.votedFor().isEmpty()
                         || context.held.votedFor().get().equals(candidate.ip());
@@ -100,6 +105,20 @@ final class VoteHandler {
         context.held = context.held.withBallot(pledge.ballot(), vote, term);
         context.emit(new Effect.SaveBallot(pledge.ballot(), vote, term));
         context.resetLeaderDue();
+    }
+
+    /**
+     * Whether this member and a rival campaign in one ballot, and this one should try again first.
+     * Random timeouts alone can split the vote several times in a row, at a timeout each. The first
+     * start is left to them, because its leader may be silent for long.
+     */
+    private static boolean winsSplitVote(
+            StepContext context, RaftPeer rival, RaftPeer.Pledge pledge) {
+        int ahead = context.held.position().compareTo(pledge.position());
+        return context.role == RaftPeer.State.CANDIDATE
+                && pledge.ballot() == context.held.ballot()
+                && context.held.position().index() != 0
+                && (ahead != 0 ? ahead > 0 : context.settings.self().compareTo(rival.ip()) < 0);
     }
 
     static void onAnswered(StepContext context, Event.VoteAnswered answered) {
