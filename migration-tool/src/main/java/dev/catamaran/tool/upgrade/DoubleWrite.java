@@ -78,11 +78,11 @@ record DoubleWrite(Observer observer) {
                     .forEach(
                             service ->
                                     only.add(
-                                            "%s with protectThreshold %s and metadata %s"
+                                            "%s with protectThreshold %s and metadata keys %s"
                                                     .formatted(
                                                             service.key(),
                                                             service.protectThreshold(),
-                                                            service.metadata())));
+                                                            service.metadata().keySet())));
             last.add(0, Set.copyOf(only));
             if (last.size() > 1) {
                 only.retainAll(last.get(1));

@@ -17,6 +17,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -270,10 +271,13 @@ class SwapTest {
         ServiceKey served = simulation.cluster.acknowledged.entries().keySet().iterator().next();
         simulation.cluster.swaps.unused =
                 RegistryTable.EMPTY.with(
-                        ServiceEntry.of(ServiceRecord.of(served, 0.6f, new TreeMap<>())));
+                        ServiceEntry.of(
+                                ServiceRecord.of(
+                                        served, 0.6f, new TreeMap<>(Map.of("token", "s3cret")))));
 
         assertThat(simulation.upgrade().message())
-                .contains("stores-differ", "protectThreshold 0.6");
+                .contains("stores-differ", "protectThreshold 0.6", "[token]")
+                .doesNotContain("s3cret");
         assertThat(simulation.cluster.changes).isZero();
     }
 }
