@@ -1,9 +1,11 @@
 package dev.catamaran.tool.schema;
 
+import dev.catamaran.tool.model.config.ConfigWrite;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /**
  * Nacos 3 keeps each config of the default namespace twice: under the tenant {@code ''}, which 2.x
@@ -12,7 +14,7 @@ import java.sql.Statement;
  */
 public final class DefaultNamespaceSync {
     /** The author by which Nacos 3 knows a copy, which it may overwrite. */
-    public static final String COPY_AUTHOR = "nacos_namespace_migrate";
+    static final String COPY_AUTHOR = "nacos_namespace_migrate";
 
     private static final String COPY = "'" + COPY_AUTHOR + "'";
 
@@ -32,7 +34,25 @@ public final class DefaultNamespaceSync {
                 AND h.op_type = 'D' AND h.gmt_modified >= p.gmt_modified AND %4$s)
             """;
 
+    /** A config that is stored under both tenants. */
+    public record Pair(String name, boolean differs, ConfigWrite inEmpty, ConfigWrite inPublic) {}
+
     private DefaultNamespaceSync() {}
+
+    /** The names of the pairs on which Nacos 3 does not start, even after {@link #sync}. */
+    public static List<String> conflicts(List<Pair> pairs) {
+        boolean hasRun =
+                pairs.stream().anyMatch(pair -> isCopy(pair.inEmpty()) || isCopy(pair.inPublic()));
+        return pairs.stream()
+                .filter(pair -> pair.differs() && !isCopy(pair.inPublic()))
+                .filter(pair -> !hasRun || pair.inPublic().atMs() >= pair.inEmpty().atMs())
+                .map(Pair::name)
+                .toList();
+    }
+
+    private static boolean isCopy(ConfigWrite write) {
+        return write.author().equals(COPY_AUTHOR);
+    }
 
     /**
      * Lets the next Nacos 3 take over what 2.x has changed or deleted since the last one ran. It

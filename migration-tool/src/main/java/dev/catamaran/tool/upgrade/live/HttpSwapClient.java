@@ -37,6 +37,9 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
 
     private static final int PARALLEL = 8;
 
+    /** Nacos 3 copies every config, so a few equal pairs show whether it has run. */
+    private static final int EQUAL_PAIRS_READ = 20;
+
     private LiveServer server(String address) {
         return nodes.apply(address).server();
     }
@@ -136,19 +139,22 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     public List<String> namespaceConflicts(String address) throws IOException {
         ConfigClient configs = new ConfigClient(server(address), Detection.of(server(address)));
         Map<ConfigKey, String> unnamed = configs.list("");
-        List<String> conflicts = new ArrayList<>();
+        List<DefaultNamespaceSync.Pair> pairs = new ArrayList<>();
+        int equal = 0;
         for (Map.Entry<ConfigKey, String> named : configs.list(ConfigKey.PUBLIC).entrySet()) {
             ConfigKey key = named.getKey();
-            String md5 =
-                    unnamed.getOrDefault(
-                            new ConfigKey("", key.group(), key.dataId()), named.getValue());
-            // Nacos 3.x brings its own copies up to date, such as those of a step that was undone
-            if (!md5.equals(named.getValue())
-                    && !configs.lastAuthor(key).equals(DefaultNamespaceSync.COPY_AUTHOR)) {
-                conflicts.add(key.group() + "/" + key.dataId());
+            ConfigKey twin = new ConfigKey("", key.group(), key.dataId());
+            boolean differs = !named.getValue().equals(unnamed.get(twin));
+            if (unnamed.containsKey(twin) && (differs || equal++ < EQUAL_PAIRS_READ)) {
+                pairs.add(
+                        new DefaultNamespaceSync.Pair(
+                                key.group() + "/" + key.dataId(),
+                                differs,
+                                configs.lastWrite(twin),
+                                configs.lastWrite(key)));
             }
         }
-        return conflicts;
+        return DefaultNamespaceSync.conflicts(pairs);
     }
 
     @Override

@@ -1,0 +1,47 @@
+package dev.catamaran.tool.schema;
+
+import static dev.catamaran.tool.schema.DefaultNamespaceSync.conflicts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.model.config.ConfigWrite;
+import dev.catamaran.tool.schema.DefaultNamespaceSync.Pair;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DefaultNamespaceSyncTest {
+    private static final ConfigWrite EARLY = new ConfigWrite("nacos", 1_000);
+    private static final ConfigWrite LATE = new ConfigWrite("nacos", 2_000);
+    private static final ConfigWrite COPY =
+            new ConfigWrite(DefaultNamespaceSync.COPY_AUTHOR, 1_000);
+
+    @Test
+    void aConfigWrittenAtNacos3AndAgainAfterTheRollbackIsNoConflict() {
+        assertThat(
+                        conflicts(
+                                List.of(
+                                        new Pair("untouched", false, EARLY, COPY),
+                                        new Pair("both", true, LATE, EARLY))))
+                .isEmpty();
+    }
+
+    @Test
+    void anOutdatedCopyIsNoConflict() {
+        assertThat(conflicts(List.of(new Pair("copied", true, LATE, COPY)))).isEmpty();
+    }
+
+    @Test
+    void aUsersRowInPublicIsAConflictIfItIsNewerOrNacos3HasNeverRun() {
+        assertThat(
+                        conflicts(
+                                List.of(
+                                        new Pair("old", true, LATE, EARLY),
+                                        new Pair("same", false, LATE, EARLY))))
+                .containsExactly("old");
+        assertThat(
+                        conflicts(
+                                List.of(
+                                        new Pair("untouched", false, EARLY, COPY),
+                                        new Pair("newer", true, EARLY, LATE))))
+                .containsExactly("newer");
+    }
+}
