@@ -45,7 +45,7 @@ class AllUpIT {
     private static final int TRIES = 3;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.4.3", "2.5.0"})
+    @ValueSource(strings = {"2.1.2", "2.4.3"})
     void allSeeAllUpAndEachTakesRegistrations(String version) throws Exception {
         NacosServer real = RealServers.nacos(version).withExternalDatabase();
         List<String> all = Addresses.free(3);

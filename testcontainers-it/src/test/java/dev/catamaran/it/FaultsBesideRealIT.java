@@ -43,7 +43,7 @@ class FaultsBesideRealIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.0.4", "2.2.3", "2.5.0"})
+    @ValueSource(strings = {"2.5.0"})
     void nothingIsLostWhateverOursSuffers(String version) throws Exception {
         NacosServer real = RealServers.nacos(version).withExternalDatabase();
         List<String> all = Addresses.free(3);

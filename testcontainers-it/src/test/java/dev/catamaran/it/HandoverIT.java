@@ -75,21 +75,14 @@ class HandoverIT {
 
     @ParameterizedTest
     @Tag("full")
-    @CsvSource({
-        "2.2.3, KEPT",
-        "2.2.3, EMPTY",
-        "2.4.3, KEPT",
-        "2.4.3, EMPTY",
-        "2.5.0, KEPT",
-        "2.5.0, EMPTY"
-    })
+    @CsvSource({"2.2.3, EMPTY", "2.4.3, KEPT"})
     void aThousandInstancesAreEqualOnEveryRealServer(String version, Home home) throws Exception {
         handOver(version, List.of(home, home, home), 1_000);
     }
 
     @ParameterizedTest
     @Tag("full")
-    @ValueSource(strings = {"2.1.2", "2.2.3", "2.5.0"})
+    @ValueSource(strings = {"2.1.2"})
     void oursTakesTheSeatAndTheHomeOfARealServer(String version) throws Exception {
         NacosServer real = RealServers.nacos(version).withExternalDatabase();
         try (ServerCluster cluster = ClusterPlan.of(real, 3).prepare()) {

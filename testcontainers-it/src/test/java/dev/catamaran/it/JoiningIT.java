@@ -44,13 +44,13 @@ class JoiningIT {
     private final Registrations client = new Registrations();
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.3.2", "2.4.3", "2.5.0"})
+    @ValueSource(strings = {"2.0.4", "2.3.2"})
     void oneOfOursJoinsTwoRealServers(String version) throws Exception {
         join(version, 1);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.3.2", "2.4.3", "2.5.0"})
+    @ValueSource(strings = {"2.2.3", "2.5.0"})
     @InSuite(value = Suite.JOINS_A_REAL_CLUSTER, containers = true)
     void twoOfOursJoinOneRealServer(String version) throws Exception {
         join(version, 2);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @InSuite(Suite.BASELINES)
 @Tag("full")
+@Tag("control")
 class RealBaselinesIT {
 
     static final String RESTART = "3a: one is stopped, another restarted, and a client writes";

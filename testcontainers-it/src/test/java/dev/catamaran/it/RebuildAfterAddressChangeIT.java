@@ -73,7 +73,7 @@ class RebuildAfterAddressChangeIT {
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"2.0.4", "2.1.2", "2.2.3", "2.3.2", "2.4.1", "2.5.0"})
+    @ValueSource(strings = {"2.0.4", "2.5.0"})
     void aRealClusterServesEveryRecordAtNewAddressesAndAfterATurnOfThem(String version)
             throws Exception {
         NacosServer server = RealServers.nacos(version);

@@ -52,6 +52,7 @@ class RehearseIT {
     }
 
     @Test
+    @Tag("full")
     void playsTheWholeUpgradeAndLosesNothing() throws Exception {
         UnpackedRelease release = UnpackedRelease.in(folder).readOnly();
         Path page = release.userHome().resolve("report.html");

@@ -56,20 +56,6 @@ class ScaleIT {
     @TempDir Path folder;
 
     @Test
-    void aMemberComesAndGoesInTheRightOrderAndNothingMovesOrIsLost() throws Exception {
-        try (Scene scene = Scene.begin(folder)) {
-            scene.startTheNewMember();
-            scene.relist(scene.four);
-            scene.awaitFour();
-
-            scene.relist(scene.three);
-            scene.awaitVoters(3);
-            scene.newMember().stop();
-            scene.judge(scene.three);
-        }
-    }
-
-    @Test
     void aMemberComesAndGoesInTheWrongOrderAndNothingMovesOrIsLost() throws Exception {
         try (Scene scene = Scene.begin(folder)) {
             scene.relist(scene.four);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @InSuite(Suite.REBUILD_AFTER_ADDRESS_CHANGE)
 @Tag("full")
+@Tag("control")
 class GoldenLoadIT {
 
     @ParameterizedTest

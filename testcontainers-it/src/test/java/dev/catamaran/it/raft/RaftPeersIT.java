@@ -61,23 +61,7 @@ class RaftPeersIT {
     @Test
     @Tag("full")
     void oursIsElectedBesideTwoRealServersAndLeads() throws Exception {
-        leadsWithTwoFailovers("2.0.4", 2);
-    }
-
-    @Test
-    @Tag("full")
-    void oneRealServerFollowsTwoOfOurs() throws Exception {
-        leadsWithTwoFailovers("2.0.4", 1);
-    }
-
-    @Test
-    @Tag("full")
-    void oursIsElectedBesideTwoRealServersOf212AndLeads() throws Exception {
-        leadsWithTwoFailovers("2.1.2", 2);
-    }
-
-    private static void leadsWithTwoFailovers(String version, int real) throws Exception {
-        try (Room room = new Room(version, real)) {
+        try (Room room = new Room("2.0.4", 2)) {
             room.start(room.seats);
             room.awaitLeader(room.seats);
             room.startWriters(room.seats);

@@ -24,7 +24,7 @@ final class Build {
 
     /** Properties that do not change what a test does. */
     private static final String NEUTRAL =
-            ".*\\.(report|resume|cache|pull|only|preferred-mode|commit|installation|archives|mysql|nacos-docker|nacos-k8s|images)";
+            ".*\\.(report|resume|cache|pull|only|preferred-mode|archives|mysql|nacos-docker|nacos-k8s|images)";
 
     private static final List<String> PACKED = List.of("compat-server", "migration-tool");
 
@@ -54,9 +54,12 @@ final class Build {
         return Here.PAGES;
     }
 
-    /** What this run was told that makes a test another one; mostly empty. */
+    /**
+     * What this run was told that makes a test another one; mostly empty. A release check keeps its
+     * results when further supplies are added.
+     */
     static String options() {
-        return OPTIONS;
+        return isReleaseCheck() ? "" : OPTIONS;
     }
 
     static boolean isReleaseCheck() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith({PassedBefore.class, PreferredMode.class})
+@ExtendWith({PassedBefore.class, TimeLimit.class, PreferredMode.class})
 public @interface InSuite {
     Suite value();
 

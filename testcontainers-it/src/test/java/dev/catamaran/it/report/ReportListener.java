@@ -94,7 +94,7 @@ public final class ReportListener implements TestExecutionListener {
                 new Trial(
                         id,
                         suite.get(),
-                        name(test) + (Build.isReleaseCheck() ? "" : Build.options()),
+                        name(test) + Build.options(),
                         result,
                         seconds,
                         result == Trial.Result.PASSED

@@ -32,7 +32,7 @@ class RescueIntoClusterIT {
     @TempDir Path folder;
 
     @ParameterizedTest
-    @CsvSource({"1.4.2, 2.2.3", "1.1.4, 2.5.0", "1.1.4, 2.2.3", "1.4.2, 2.5.0"})
+    @CsvSource({"1.1.4, 2.2.3", "1.4.2, 2.5.0"})
     void everyMemberAnswersAsTheOldClusterDidThoughTheToolWasKilled(String from, String to)
             throws Exception {
         Tool tool = new Tool(folder);

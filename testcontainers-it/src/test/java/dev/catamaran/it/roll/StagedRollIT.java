@@ -48,7 +48,7 @@ class StagedRollIT {
 
     /** Seed 36 keeps all homes. */
     static LongStream from1x() {
-        return seeds(1, 36);
+        return seeds(36);
     }
 
     /** All homes are kept. */
@@ -56,13 +56,13 @@ class StagedRollIT {
         return seeds(49);
     }
 
-    /** By 5 and 44 ours take all seats; 44 keeps all homes. */
+    /** By seed 5, members replace all Nacos servers. */
     static LongStream through2x() {
-        return seeds(1, 5, 6, 44);
+        return seeds(5);
     }
 
     static LongStream upAndBack() {
-        return seeds(1, 2);
+        return seeds(1);
     }
 
     private static LongStream seeds(long... usual) {

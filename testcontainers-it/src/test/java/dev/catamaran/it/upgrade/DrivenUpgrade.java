@@ -74,7 +74,9 @@ final class DrivenUpgrade implements AutoCloseable {
         supervise(
                 "nacos2",
                 logins.requiredBy(new SuppliedServer(nacos2, shared.settings()))
-                        .setting("nacos.naming.data.warmup", "true"));
+                        .setting("nacos.naming.data.warmup", "true")
+                        // as upgrade home for-nacos2 sets it
+                        .setting("nacos.core.param.check.enabled", "false"));
     }
 
     private void describe(SuppliedNacos nacos2, Path evidence) throws IOException {

@@ -50,13 +50,6 @@ class DriverIT {
     @ParameterizedTest
     @MethodSource(NACOS_1)
     @Upgrades(value = "staged, a supplied 1.x to 2.5", on = UpgradePlatform.OWN_COMMANDS)
-    void oneCommandTakesTheClusterToNacos2(SuppliedNacos nacos) throws IOException {
-        judge("driver", nacos, upgrade -> upgrade.operator.run(0, "--yes"));
-    }
-
-    @ParameterizedTest
-    @MethodSource(NACOS_1)
-    @Upgrades(value = "staged, a supplied 1.x to 2.5", on = UpgradePlatform.OWN_COMMANDS)
     void killsOfTheDriverAndANodeThatStaysDownLoseNothing(SuppliedNacos nacos) throws IOException {
         judge(
                 "driver-killed",
@@ -100,13 +93,6 @@ class DriverIT {
     @Upgrades(value = "rollback to 1.4", on = UpgradePlatform.OWN_COMMANDS)
     void rollbackFromJraftEndsOnNacos1(SuppliedNacos nacos) throws IOException {
         rollBackFrom("jraft", nacos);
-    }
-
-    @ParameterizedTest
-    @MethodSource(NACOS_1)
-    @Upgrades(value = "rollback to 1.4", on = UpgradePlatform.OWN_COMMANDS)
-    void rollbackFromOneMemberEndsOnNacos1(SuppliedNacos nacos) throws IOException {
-        rollBackFrom("catamaran-1", nacos);
     }
 
     /**

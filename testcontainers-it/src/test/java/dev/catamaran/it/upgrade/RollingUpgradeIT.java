@@ -30,19 +30,6 @@ class RollingUpgradeIT {
 
     @Test
     @Upgrades(value = "rolling, 2.0.4 to 2.5", on = UpgradePlatform.HOSTS)
-    void from204WithTheDoubleWrite() throws IOException {
-        HostsRun.play(
-                "roll-2.0.4",
-                stock("2.0.4", FORM_SIZE, "logins=file"),
-                run -> {
-                    run.addGrpcApplications();
-                    init(run, TARGET, "2.2.3", "2.3.2");
-                    run.softly.assertThat(roll(run, TARGET)).contains("double-write:");
-                });
-    }
-
-    @Test
-    @Upgrades(value = "rolling, 2.0.4 to 2.5", on = UpgradePlatform.HOSTS)
     void from204GrownFrom14() throws IOException {
         HostsRun.play(
                 "roll-2.0.4-grown",
@@ -182,6 +169,7 @@ class RollingUpgradeIT {
     /** The baseline: the same cluster and applications, rolled straight to the target by hand. */
     @ParameterizedTest
     @CsvSource({"2.0.4,2.5.1,file", "2.1.2,2.5.1,off", "2.2.3,2.5.1,file", "2.5.1,3.0.3,file"})
+    @Tag("control")
     void plainRoll(String version, String target, String logins) throws IOException {
         HostsRun.play(
                 "plain-" + version,

@@ -7,34 +7,47 @@ import dev.catamaran.it.raft.HomeOf14;
 import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
+import dev.catamaran.it.report.UpgradePlatform;
+import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.server.ClusterPlan;
+import dev.catamaran.it.server.NacosApi;
+import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.ServerNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code catamaran upgrade} on servers from Maven Central: a Nacos 2.0.4 that runs the code of 1.4,
- * and 2.5.0. It stops after the first Nacos 2.x, except in {@code -Pfull}.
+ * {@code catamaran upgrade} from start to end, with applications on both clients, on servers from
+ * Maven Central: a Nacos 2.0.4 that runs the code of 1.4, and 2.5.0.
  */
 @InSuite(Suite.WHOLE_UPGRADE)
 class ShortDriverIT {
 
-    private static final boolean TO_THE_END = Boolean.getBoolean("catamaran.full");
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     @TempDir Path folder;
 
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger writes = new AtomicInteger();
+
+    private volatile long lastNacos1StopMs;
+    private volatile long firstNacos2StartMs = Long.MAX_VALUE;
+
     @Test
+    @Upgrades(value = "staged, 2.0.4 as 1.4 to 2.5", on = UpgradePlatform.OWN_COMMANDS)
     void oneCommandTakesAClusterOf14ToNacos2() throws IOException {
         NacosServer old = RealServers.nacos("2.0.4").withExternalDatabase().as14();
         NacosServer next =
@@ -51,41 +64,97 @@ class ShortDriverIT {
             String service = HomeOf14.known("orders", cluster.nodes());
             await().atMost(LIMIT).until(() -> registers(cluster.node(0), service));
 
-            Tool driver =
-                    operator.run(
-                            0, "--yes", "--json", "--until", TO_THE_END ? "compare" : "nacos2-1");
+            try (NacosClient client1 = connect(WholeUpgradeIT.CLIENT_1, cluster)) {
+                SteadyApplication overHttp = SteadyApplication.start(client1, "over-http");
+                operator.run(0, "--until", "mirroring");
 
-            assertThat(driver.json().path("outcome").asString())
-                    .isEqualTo(TO_THE_END ? "UPGRADED" : "PAUSED");
-            assertThat(cluster.nodes().stream().filter(node -> node.kind().equals(next)))
-                    .hasSize(TO_THE_END ? 3 : 1);
-            for (ServerNode node : cluster.nodes()) {
-                assertThat(
-                                node.api()
-                                        .get("/v1/ns/instance/list", Map.of("serviceName", service))
-                                        .text())
-                        .contains("127.0.0.9");
+                // Nacos 1.x serves no gRPC, and can itself lose a write when a server stops
+                try (NacosClient client2 = connect(WholeUpgradeIT.CLIENT_2, cluster)) {
+                    SteadyApplication overGrpc = SteadyApplication.start(client2, "over-grpc");
+                    finishUnderWrites(operator, cluster, service);
+                    for (SteadyApplication application : List.of(overHttp, overGrpc)) {
+                        application.deploy("127.0.0.8");
+                        application.assertServed(lastNacos1StopMs, firstNacos2StartMs);
+                    }
+                }
             }
-            assertThat(Files.readString(Path.of(driver.json().path("report").asString())))
-                    .contains("nacos2-1", "1 of 1 persistent");
+
+            assertThat(acknowledged).hasSizeGreaterThan(10);
+            assertThat(cluster.nodes().stream().filter(node -> node.kind().equals(next)))
+                    .hasSize(3);
+            for (ServerNode node : cluster.nodes()) {
+                await().atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(listed(node, service)).containsAll(acknowledged));
+            }
         }
     }
 
-    private static boolean registers(ServerNode node, String service) throws IOException {
-        Map<String, String> instance =
-                Map.of(
-                        "serviceName",
-                        service,
-                        "ip",
-                        "127.0.0.9",
-                        "port",
-                        "9",
-                        "ephemeral",
-                        "false");
-        return node.api().send("POST", "/v1/ns/instance", instance).text().equals("ok");
+    private NacosClient connect(String version, ServerCluster cluster) throws IOException {
+        return NacosClient.connect(version, cluster.addresses(), folder.resolve(version));
     }
 
-    static void describe(Operator operator, ServerCluster cluster, ServerKind old, ServerKind next)
+    private void finishUnderWrites(Operator operator, ServerCluster cluster, String service)
+            throws IOException {
+        AtomicInteger turns = new AtomicInteger();
+        try (Background writer = new Background()) {
+            writer.repeat(
+                    Duration.ofSeconds(1),
+                    () -> {
+                        ServerNode node = cluster.node(turns.getAndIncrement() % 3);
+                        // under writes, verifying the way back can take a minute more
+                        if (!isInJraft(node)) {
+                            registers(node, service);
+                        }
+                    });
+            Tool driver = operator.run(0, "--yes", "--json");
+
+            writer.assertNoFailure();
+            assertThat(driver.json().path("outcome").asString()).isEqualTo("UPGRADED");
+            assertThat(Path.of(driver.json().path("report").asString()))
+                    .content()
+                    .contains("nacos2-3");
+        }
+    }
+
+    private boolean registers(ServerNode node, String service) {
+        int number = writes.getAndIncrement();
+        String ip = "127.9.%d.%d".formatted(number / 250, 1 + number % 250);
+        Map<String, String> instance =
+                Map.of("serviceName", service, "ip", ip, "port", "9", "ephemeral", "false");
+        try {
+            return node.api().send("POST", "/v1/ns/instance", instance).text().equals("ok")
+                    && acknowledged.add(ip);
+        } catch (IOException down) {
+            return false;
+        }
+    }
+
+    private static List<String> listed(ServerNode node, String service) throws IOException {
+        String list = node.api().get("/v1/ns/instance/list", Map.of("serviceName", service)).text();
+        return JsonMapper.shared()
+                .readTree(list)
+                .path("hosts")
+                .valueStream()
+                .map(host -> host.path("ip").asString())
+                .toList();
+    }
+
+    private static boolean isInJraft(ServerNode node) {
+        try {
+            NacosApi.Reply status = node.api().get("/catamaran/v1/status", Map.of());
+            return status.isOk()
+                    && JsonMapper.shared()
+                            .readTree(status.text())
+                            .path("phase")
+                            .asString("")
+                            .equals("JRAFT");
+        } catch (IOException down) {
+            return false;
+        }
+    }
+
+    private void describe(Operator operator, ServerCluster cluster, ServerKind old, ServerKind next)
             throws IOException {
         operator.set("soak", "0s");
         operator.set("settle", "0s");
@@ -94,10 +163,22 @@ class ShortDriverIT {
         List<String> addresses = cluster.addresses();
         kinds.forEach(
                 (name, kind) -> {
-                    operator.on("stop-" + name, at -> cluster.node(addresses.indexOf(at)).stop());
+                    operator.on(
+                            "stop-" + name,
+                            at -> {
+                                cluster.node(addresses.indexOf(at)).stop();
+                                if (kind.equals(old)) {
+                                    lastNacos1StopMs = System.currentTimeMillis();
+                                }
+                            });
                     operator.on(
                             "start-" + name,
                             at -> {
+                                if (kind.equals(next)) {
+                                    firstNacos2StartMs =
+                                            Math.min(
+                                                    firstNacos2StartMs, System.currentTimeMillis());
+                                }
                                 cluster.node(addresses.indexOf(at)).become(kind);
                                 cluster.node(addresses.indexOf(at)).start();
                             });

@@ -14,7 +14,6 @@ import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.MariaDb;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.server.NacosCompanion;
-import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.SuppliedNacos;
 import dev.catamaran.it.server.SuppliedServer;
@@ -46,9 +45,6 @@ class WholeUpgradeIT {
 
     static final String CLIENT_1 = "1.4.7";
     static final String CLIENT_2 = "2.5.2";
-
-    /** Takes over where no Nacos 2.x is supplied. */
-    private static final String PUBLISHED_2 = "2.5.0";
 
     private static final String WARMUP = "nacos.naming.data.warmup";
 
@@ -88,28 +84,7 @@ class WholeUpgradeIT {
         return given;
     }
 
-    @ParameterizedTest
-    @MethodSource("nacos1")
-    void applicationsLiveThroughTheUpgrade(SuppliedNacos nacos) throws IOException {
-        Path evidence = evidence("upgrade", nacos);
-        Recording recording;
-        try (MariaDb database = MariaDb.start();
-                UpgradeRun run = new UpgradeRun(nacos.on(database), evidence)) {
-            ServerKind successor = successor(database);
-            run.startServers();
-            begin(run);
-            replaceWithMembers(run, OurCluster.kind(), () -> {});
-            finalizePhases(run);
-            handOver(run, successor);
-            run.idle(AFTER_LAST_STEP);
-            recording = end(run);
-        }
-
-        report(recording, nacos + " to 2.x through Catamaran", violations(recording), evidence);
-        assertNaming(recording, evidence);
-    }
-
-    /** The same upgrade and rules, on one database, with logins on and with config clients. */
+    /** The upgrade by hand, on one database, with logins on and with config clients. */
     @ParameterizedTest
     @MethodSource("nacos1")
     void configurationAndLoginsLiveThroughTheUpgrade(SuppliedNacos nacos) throws IOException {
@@ -257,6 +232,7 @@ class WholeUpgradeIT {
     /** The baseline: Nacos promises less, so only the end state is asserted. */
     @ParameterizedTest
     @MethodSource("nacos1")
+    @Tag("control")
     void theSameApplicationsInARollingRestartOfNacosAlone(SuppliedNacos nacos) throws IOException {
         Path evidence = evidence("baseline", nacos);
         Recording recording;
@@ -280,15 +256,6 @@ class WholeUpgradeIT {
         assertThat(new Summary(recording).recoveries(Role.NACOS_1))
                 .as("persistent instances that Nacos showed down and up again")
                 .isPositive();
-    }
-
-    private static ServerKind successor(MariaDb database) throws IOException {
-        List<SuppliedNacos> given = SuppliedNacos.given(2);
-        assertThat(given).as("-D" + SuppliedNacos.property(2)).hasSizeLessThan(2);
-        if (!given.isEmpty()) {
-            return given.get(0).on(database).setting(WARMUP, "true");
-        }
-        return RealServers.nacos(PUBLISHED_2).withExternalDatabase().setting(WARMUP, "true");
     }
 
     static void begin(UpgradeRun run) throws IOException {
