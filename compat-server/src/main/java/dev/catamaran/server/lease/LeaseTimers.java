@@ -22,6 +22,9 @@ final class LeaseTimers {
     /** A longer time between two sweeps means that this process stood still. */
     private static final long STALL_MS = 1_000;
 
+    /** The clients' default heartbeat interval. */
+    private static final long BEAT_MS = 5_000;
+
     private static final long TOMBSTONE_MS = 600_000;
     private static final long REVIVABLE_MS = 180_000;
 
@@ -114,6 +117,8 @@ final class LeaseTimers {
                         orphans.add(lease);
                     } else if (isPaused(lease, conditions) || elapsed > STALL_MS) {
                         postpone(lease, elapsed);
+                    } else if (isUnchecked(lease, conditions)) {
+                        deferByOneBeat(lease);
                     } else {
                         applyDeadlines(lease);
                     }
@@ -148,10 +153,10 @@ final class LeaseTimers {
             if (lease.voucher != null && !conditions.nacosOwns().test(lease.slot.key)) {
                 lease.voucher = null;
             }
-            // the switch stops expiry, but not a removal that the owner has reported
-            boolean switchedOff = !conditions.checksEnabled() && !lease.isOmitted();
+            boolean unheard =
+                    isUnchecked(lease, conditions) && conditions.nacosOwns().test(lease.slot.key);
             // a client beats at any server, so the silent one may be hearing it
-            return switchedOff || (recent && (anySilent || lease.voucher != null));
+            return unheard || (recent && (anySilent || lease.voucher != null));
         }
         if (lease.member.isEmpty()) {
             boolean vouched =
@@ -167,6 +172,23 @@ final class LeaseTimers {
             lease.expiresAt = store.now + LeaseTable.RECONNECT_MS;
         }
         return heard || (recent && conditions.silent().contains(lease.member));
+    }
+
+    /** The switch stops expiry, but not a removal that the owner has reported. */
+    private static boolean isUnchecked(Lease lease, Conditions conditions) {
+        return !conditions.checksEnabled()
+                && lease.beats()
+                && lease.state != LeaseState.CLOSING
+                && !lease.isOmitted();
+    }
+
+    /**
+     * Silence still counts while checks are off, as in Nacos. Otherwise a dead instance would
+     * outlast the short gaps between the pauses of an upgrade.
+     */
+    private void deferByOneBeat(Lease lease) {
+        lease.unhealthyAt = Math.max(lease.unhealthyAt, store.now + BEAT_MS);
+        lease.expiresAt = Math.max(lease.expiresAt, store.now + BEAT_MS);
     }
 
     private void setInDoubt(Lease lease, boolean inDoubt) {

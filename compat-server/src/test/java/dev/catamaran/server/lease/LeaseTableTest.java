@@ -125,14 +125,37 @@ class LeaseTableTest {
     }
 
     @Test
-    void neitherAStallNorDisabledChecksCountAsSilence() {
+    void anInstanceThatDiedWhileChecksWereOffGoesOneBeatAfterTheyResume() {
+        table.register(plain(80));
+        checksEnabled = false;
+        pass(600_000);
+        checksEnabled = true;
+
+        pass(4_500);
+        assertThat(state()).isEqualTo("healthy");
+        pass(500);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void disabledChecksDoNotCountAsSilenceWhileNacosTakesTheHeartbeats() {
+        table.register(plain(80));
+        checksEnabled = false;
+        nacosOwns = true;
+        pass(600_000);
+        checksEnabled = true;
+        nacosOwns = false;
+
+        pass(14_500);
+        assertThat(state()).isEqualTo("healthy");
+    }
+
+    @Test
+    void aStallDoesNotCountAsSilence() {
         table.register(plain(80));
         pass(10_000);
         now += 600_000;
         sweep();
-        checksEnabled = false;
-        pass(600_000);
-        checksEnabled = true;
 
         pass(4_500);
         assertThat(state()).isEqualTo("healthy");
