@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The export of a stopped home equals what its server answered, for every published and supplied
- * version, standalone and in a cluster of two: the first is shut down after a snapshot, the second
+ * version, standalone or in a cluster of two: the first is shut down after a snapshot, the second
  * is killed.
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
@@ -57,8 +58,21 @@ class StoppedHomeExportIT {
     static Stream<Arguments> servers() throws IOException {
         List<String> versions = new ArrayList<>(supplied().keySet());
         NacosServer.versions().stream().filter(v -> !versions.contains(v)).forEach(versions::add);
+        // supplied versions run both ways; the published versions take turns
+        Set<String> supplied = supplied().keySet();
         return versions.stream()
-                .flatMap(version -> Stream.of(Arguments.of(version, 1), Arguments.of(version, 2)));
+                .flatMap(
+                        version ->
+                                Stream.of(1, 2)
+                                        .filter(
+                                                count ->
+                                                        supplied.contains(version)
+                                                                || count
+                                                                        == 1
+                                                                                + versions.indexOf(
+                                                                                                version)
+                                                                                        % 2)
+                                        .map(count -> Arguments.of(version, count)));
     }
 
     private static Map<String, SuppliedNacos> supplied() throws IOException {

@@ -250,7 +250,9 @@ final class Applications implements AutoCloseable {
                 one ->
                         enabled
                                 ? one.switched(one.switchOff(), call)
-                                : one.switched(call, Span.NONE));
+                                : one.switched(
+                                        new Span(Math.min(one.switchOff().from(), from), call.to()),
+                                        Span.NONE));
     }
 
     @Override

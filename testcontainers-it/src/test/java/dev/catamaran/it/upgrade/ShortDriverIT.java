@@ -73,8 +73,8 @@ class ShortDriverIT {
                     SteadyApplication overGrpc = SteadyApplication.start(client2, "over-grpc");
                     finishUnderWrites(operator, cluster, service);
                     for (SteadyApplication application : List.of(overHttp, overGrpc)) {
-                        application.deploy("127.0.0.8");
                         application.assertServed(lastNacos1StopMs, firstNacos2StartMs);
+                        application.deploy("127.0.0.8");
                     }
                 }
             }

@@ -53,6 +53,10 @@ final class SteadyApplication {
                 .atMost(LIMIT)
                 .ignoreExceptions()
                 .untilAsserted(() -> client.registerEphemeral(service, ip, 80));
+        awaitListed(ip);
+    }
+
+    private void awaitListed(String ip) {
         await("the consumer to hear of " + ip)
                 .atMost(LIMIT)
                 .until(
@@ -67,6 +71,7 @@ final class SteadyApplication {
      * The consumer never lacked the provider among members alone, and not for long beside Nacos.
      */
     void assertServed(long lastNacos1StopMs, long firstNacos2StartMs) {
+        awaitListed(STEADY);
         List<Heard> heard = lists.stream().dropWhile(list -> !hasSteady(list)).toList();
         assertThat(heard).as("the lists of %s", service).isNotEmpty();
         for (int i = 0; i < heard.size(); i++) {

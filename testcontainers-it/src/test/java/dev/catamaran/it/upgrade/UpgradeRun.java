@@ -136,11 +136,12 @@ final class UpgradeRun implements AutoCloseable {
                         login);
         applications.add(started);
         started.run(background);
-        if (servers.stream().allMatch(one -> one.role() == Role.NACOS_1)) {
-            // Nacos 1.x by itself can lose an edit that follows the registration closely
-            idle(Duration.ofSeconds(3));
-        }
         started.setEnabled(false, servers.get(server).api());
+        if (servers.stream().allMatch(one -> one.role() == Role.NACOS_1)) {
+            // Nacos 1.x by itself can undo an edit during the first replication of a service
+            idle(Duration.ofSeconds(15));
+            started.setEnabled(false, servers.get(server).api());
+        }
     }
 
     /** Shows that the instances that were switched off were hidden, not lost. */
