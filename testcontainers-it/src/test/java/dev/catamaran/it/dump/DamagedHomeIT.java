@@ -33,6 +33,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @InSuite(Suite.TOOLS)
 @Tag("full")
+@Tag("background")
 class DamagedHomeIT {
     private static final String GROUP = "data/protocol/raft/naming_persistent_service_v2";
     private static final Duration LIMIT = Duration.ofMinutes(2);

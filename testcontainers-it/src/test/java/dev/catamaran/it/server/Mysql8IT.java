@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 @InSuite(Suite.SERVERS_UNDER_TEST)
 @Tag("full")
+@Tag("background")
 class Mysql8IT {
 
     @Test
