@@ -17,9 +17,11 @@ import dev.catamaran.server.member.MemberClient.MemberResponse;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +59,9 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
     /** After this, the next heartbeat or the owner's timeout repairs what a write could not. */
     private static final long GIVE_UP_MS = 60_000;
 
+    /** For how long after a write a Nacos server that inherits the instance is told of it. */
+    private static final long INHERIT_MS = 3_000;
+
     private static final long BEAT_INTERVAL_MS = 5_000;
 
     /** Calls under way to Nacos servers; beyond it heartbeats are dropped and writes wait. */
@@ -69,13 +74,16 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
     private final AtomicInteger inFlight = new AtomicInteger();
     private Map<InstanceKey, Proxied> proxied = Map.of();
 
+    /** What this member's connections held at the last tick, whoever owned it. */
+    private Set<InstanceKey> held = Set.of();
+
     /** A write that the owner has not taken. What is sent is the instance's state at that time. */
     private static final class Retry {
-        final long giveUpAt;
+        final long writtenAt;
         volatile long dueAt;
 
         Retry(long now) {
-            this.giveUpAt = now + GIVE_UP_MS;
+            this.writtenAt = now;
             this.dueAt = now;
         }
     }
@@ -98,7 +106,7 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
         Optional<Server> owner = topology.get().nacosOwner(instance.key());
         if (owner.isEmpty()) {
             leases.run(table -> table.register(instance));
-            retryIfOwnerUnknown(instance.key());
+            retryIfBesideNacos(instance.key());
             return CompletableFuture.completedFuture(Optional.empty());
         }
         InstanceRecord shown =
@@ -124,7 +132,7 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
         leases.run(table -> table.deregister(key));
         Optional<Server> owner = topology.get().nacosOwner(key);
         if (owner.isEmpty()) {
-            retryIfOwnerUnknown(key);
+            retryIfBesideNacos(key);
             return CompletableFuture.completedFuture(null);
         }
         return sendState(owner.get(), key).thenAccept(response -> retryUnlessTaken(key, response));
@@ -160,9 +168,7 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
 
     /** Has the owner told of an operator's edit, which Nacos keeps in the instance itself. */
     public void edited(InstanceKey key) {
-        if (topology.get().nacosOwner(key).isPresent()) {
-            retry(key);
-        }
+        retryIfBesideNacos(key);
     }
 
     private void sendBeat(Server owner, InstanceKey key) {
@@ -183,8 +189,10 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
                         });
     }
 
-    private void retryIfOwnerUnknown(InstanceKey key) {
-        if (topology.get().speaks(Dialect.UNKNOWN)) {
+    /** Even where no Nacos server owns the instance now, one may before the write is exported. */
+    private void retryIfBesideNacos(InstanceKey key) {
+        Topology now = topology.get();
+        if (now.speaks(Dialect.HTTP) || now.speaks(Dialect.GRPC) || now.speaks(Dialect.UNKNOWN)) {
             retry(key);
         }
     }
@@ -212,8 +220,8 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
         retries.forEach(
                 (key, retry) -> {
                     Optional<Server> owner = now.nacosOwner(key);
-                    if (nowMs >= retry.giveUpAt
-                            || (owner.isEmpty() && !now.speaks(Dialect.UNKNOWN))) {
+                    long keptMs = mayBeOwnedByNacos(now, key) ? GIVE_UP_MS : INHERIT_MS;
+                    if (nowMs - retry.writtenAt >= keptMs) {
                         retries.remove(key, retry);
                     } else if (owner.isPresent()
                             && nowMs >= retry.dueAt
@@ -221,6 +229,10 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
                         repeat(owner.get(), key, retry);
                     }
                 });
+    }
+
+    private static boolean mayBeOwnedByNacos(Topology now, InstanceKey key) {
+        return now.nacosOwner(key).isPresent() || now.speaks(Dialect.UNKNOWN);
     }
 
     private void repeat(Server owner, InstanceKey key, Retry retry) {
@@ -246,13 +258,19 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
     private void proxyConnections(Topology now, long nowMs) {
         if (!now.speaks(Dialect.HTTP)) {
             proxied = Map.of();
+            held = Set.of();
             return;
         }
         Map<InstanceKey, Proxied> next = new HashMap<>();
+        Set<InstanceKey> nextHeld = new HashSet<>();
         for (InstanceRecord instance : leases.call(table -> connected(table, now.self()))) {
             InstanceKey key = instance.key();
             Optional<Server> owner = now.nacosOwner(key);
-            if (owner.isEmpty() || !DatumCodec.fits(key)) {
+            if (!DatumCodec.fits(key)) {
+                continue;
+            }
+            nextHeld.add(key);
+            if (owner.isEmpty()) {
                 continue;
             }
             Proxied before = proxied.get(key);
@@ -273,12 +291,13 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
                 next.put(key, before);
             }
         }
-        for (InstanceKey key : proxied.keySet()) {
-            if (!next.containsKey(key)) {
+        for (InstanceKey key : held) {
+            if (!nextHeld.contains(key)) {
                 retry(key);
             }
         }
         proxied = next;
+        held = nextHeld;
     }
 
     /** The instances that this member's connections hold, as consumers see them. */
@@ -367,6 +386,7 @@ public final class OwnerForwarder implements LeaseNode.Adapter {
 
     @Override
     public boolean isFlushed() {
-        return retries.isEmpty();
+        Topology now = topology.get();
+        return retries.keySet().stream().noneMatch(key -> mayBeOwnedByNacos(now, key));
     }
 }

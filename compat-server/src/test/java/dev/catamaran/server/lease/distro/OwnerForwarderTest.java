@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,13 +33,29 @@ class OwnerForwarderTest {
     private final List<String> requests = new ArrayList<>();
     private MemberResponse response = new MemberResponse(200, "ok".getBytes(UTF_8));
 
+    private Topology topology = new Topology(SELF, List.of());
+
+    private static Topology.Server server(String address, Dialect dialect) {
+        return new Topology.Server(address, dialect, true, false, true, false);
+    }
+
+    /** This member and a Nacos 1.x server, in the order that gives the instance to one of them. */
+    private static Topology ownedBy(Dialect owner) {
+        return Stream.of("127.0.0.0:1", "127.0.0.2:1")
+                .map(
+                        nacos ->
+                                new Topology(
+                                        SELF,
+                                        List.of(
+                                                server(SELF, Dialect.CATAMARAN),
+                                                server(nacos, Dialect.HTTP))))
+                .filter(one -> one.owner(KEY.service()).dialect() == owner)
+                .findAny()
+                .orElseThrow();
+    }
+
     private OwnerForwarder forwarder(Dialect dialect) {
-        Topology topology =
-                new Topology(
-                        SELF,
-                        List.of(
-                                new Topology.Server(
-                                        "127.0.0.2:1", dialect, true, false, true, false)));
+        topology = new Topology(SELF, List.of(server("127.0.0.2:1", dialect)));
         return new OwnerForwarder(
                 leases,
                 () -> topology,
@@ -71,6 +88,34 @@ class OwnerForwarderTest {
         forwarder(dialect).register(instance("v".repeat(length))).join();
 
         assertThat(requests).singleElement().asString().matches(form + " ?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"register, POST", "edit, POST", "deregister, DELETE", "withdraw, DELETE"})
+    void aWriteReachesANacosServerThatInheritsTheServiceAMomentLater(String write, String method) {
+        OwnerForwarder forwarder = forwarder(Dialect.HTTP);
+        topology = ownedBy(Dialect.CATAMARAN);
+        if (write.equals("withdraw")) {
+            leases.run(table -> table.connected("c"));
+            leases.call(table -> table.publish("c", KEY.service(), List.of(instance("v"))));
+        } else {
+            leases.run(table -> table.register(instance("v")));
+        }
+        forwarder.tick();
+
+        switch (write) {
+            case "register" -> forwarder.register(instance("w")).join();
+            case "edit" -> forwarder.edited(KEY);
+            case "deregister" -> forwarder.deregister(KEY).join();
+            default -> leases.run(table -> table.withdraw("c", KEY));
+        }
+        forwarder.tick();
+        assertThat(requests).isEmpty();
+        assertThat(forwarder.isFlushed()).isTrue();
+        topology = ownedBy(Dialect.HTTP);
+        forwarder.tick();
+
+        assertThat(requests).singleElement().asString().startsWith(method);
     }
 
     @Test
