@@ -361,7 +361,7 @@ final class LeaseExchange {
                 && echo.isLive()
                 && echo.stamp.equals(Stamp.NONE)
                 && echo.provedAt < store.now - LeaseTimers.LONGEST_PAUSE_MS
-                && lease.isLive()) {
+                && (lease.isLive() || store.now - lease.expiresAt < LeaseStore.GUARD_MS)) {
             // Nacos 1.x listed the proxied instance before this member heard of the connection
             store.end(echo, LeaseState.DROPPED);
         }

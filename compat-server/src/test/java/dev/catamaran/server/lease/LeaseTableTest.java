@@ -297,6 +297,19 @@ class LeaseTableTest {
         assertThat(table.clients()).containsExactly("c");
     }
 
+    @Test
+    void anEchoGoesIfItsConnectionHasDeregisteredBeforeThisMemberLoadsTheTable() {
+        LeaseTable holder = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        holder.connected("c");
+        holder.publish("c", ORDERS, List.of(plain(80)));
+        table.reports().service(NACOS, ORDERS, List.of(plain(80)), true);
+        holder.withdraw("c", KEY);
+
+        table.exchange().load(holder.exchange().receive(table.exchange().fetch(0), true));
+
+        assertThat(state()).isEqualTo("gone");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRemovalEndsTheGracePeriodOfTheOldConnectionInEitherOrder(boolean removalFirst) {
