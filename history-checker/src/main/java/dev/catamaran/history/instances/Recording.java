@@ -92,11 +92,24 @@ public record Recording(
         }
 
         public boolean has(String address) {
-            return hasHealthy(address) || hosts.contains(new Host(address, false));
+            return lists(address, false);
         }
 
         public boolean hasHealthy(String address) {
-            return hosts.contains(new Host(address, true));
+            return lists(address, true);
+        }
+
+        /** A plain loop, because the judges call it for every instance and list. */
+        private boolean lists(String address, boolean onlyHealthy) {
+            int hash = address.hashCode();
+            for (Host host : hosts) {
+                if (host.address().hashCode() == hash
+                        && host.address().equals(address)
+                        && (host.healthy() || !onlyHealthy)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 
