@@ -100,10 +100,17 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         List<LeaseChanges.Removal> removals =
                 changes.removals().stream().filter(this::mustWithdraw).toList();
         if (someAway) {
-            removals.forEach(removal -> missed.put(removal, leases.nowMs()));
+            changes.removals().stream()
+                    .filter(removal -> mustWithdraw(removal) || isDeregistration(removal))
+                    .forEach(removal -> missed.put(removal, leases.nowMs()));
         }
         changes.removals().forEach(removal -> noteIfDelegated(removal, now));
         targets.values().forEach(target -> target.changed(changes.clients(), removals));
+    }
+
+    /** A Nacos owner takes it back when a joining server repeats an older snapshot. */
+    private static boolean isDeregistration(LeaseChanges.Removal removal) {
+        return removal.cause() == LeaseState.DEREGISTERED && ClientIds.isBeating(removal.client());
     }
 
     private void noteIfDelegated(LeaseChanges.Removal removal, Topology now) {

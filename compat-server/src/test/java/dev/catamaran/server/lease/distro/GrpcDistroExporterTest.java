@@ -113,6 +113,27 @@ class GrpcDistroExporterTest {
         assertThat(sent).containsExactly(Operation.DELETE);
     }
 
+    /** The joining server has loaded its snapshot before, and would list the instance again. */
+    @Test
+    void aDeregistrationAtAnotherOwnerIsWithdrawnFromAJoiningServer() {
+        Topology joined = withOtherMember(true);
+        AtomicReference<Topology> now = new AtomicReference<>(withNacosAway(joined));
+        InstanceKey moving =
+                keys().filter(one -> now.get().owner(one.address()).address().equals(OTHER))
+                        .filter(one -> joined.owner(one.address()).isNacos())
+                        .findFirst()
+                        .orElseThrow();
+        GrpcDistroExporter exporter =
+                new GrpcDistroExporter(leases, now::get, this::request, Runnable::run);
+        leases.run(table -> table.register(instance(moving)));
+        leases.run(table -> table.deregister(moving));
+
+        now.set(joined);
+        exporter.tick();
+
+        assertThat(sent).containsExactly(Operation.DELETE);
+    }
+
     private static Topology withNacosAway(Topology all) {
         return new Topology(
                 SELF,
