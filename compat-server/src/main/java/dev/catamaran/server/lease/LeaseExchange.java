@@ -64,9 +64,14 @@ final class LeaseExchange {
 
     /** Stamps a lease that this member has just changed, and queues it for all others. */
     void written(Lease lease) {
+        store.guard(lease.slot);
+        restamped(lease);
+    }
+
+    /** The same for an unchanged import. It is no write, so Nacos may still report its removal. */
+    void restamped(Lease lease) {
         lease.stamp = store.nextStamp();
         lease.imported = false;
-        store.guard(lease.slot);
         if (lease.slot.leases.size() > 1) {
             store.changed(lease);
         }
@@ -346,6 +351,7 @@ final class LeaseExchange {
     }
 
     private Lease replace(Entry entry, boolean loading) {
+        boolean restamp = isRestamp(entry);
         Lease lease = store.put(entry.client(), entry.instance(), entry.state());
         lease.member = entry.member().intern();
         lease.stamp = new Stamp(entry.stamp().time(), entry.stamp().member().intern());
@@ -372,13 +378,23 @@ final class LeaseExchange {
             if (!lease.isLive() && store.now - lease.expiresAt < LeaseStore.GUARD_MS) {
                 store.guard(lease.slot);
             }
-        } else {
+        } else if (!restamp) {
             store.guard(lease.slot);
             if (entry.state() == LeaseState.DEREGISTERED) {
                 store.endLingering(lease.slot);
             }
         }
         return lease;
+    }
+
+    private boolean isRestamp(Entry entry) {
+        Lease known = store.find(entry.instance().key(), entry.client());
+        return known != null
+                && known.imported
+                && known.beats()
+                && known.state == LeaseState.ACTIVE
+                && entry.state() == LeaseState.ACTIVE
+                && LeaseOverride.sameSettings(known.instance, entry.instance());
     }
 
     /**

@@ -185,10 +185,12 @@ public final class LeaseTable {
             return Beat.UNKNOWN;
         }
         // members import and expire independently; a stamp makes them agree on the content again
-        boolean restamp = !lease.isLive() || (lease.imported && !nacosOwns);
+        boolean revived = !lease.isLive();
         timers.renew(lease, store.now);
-        if (restamp) {
+        if (revived) {
             exchange.written(lease);
+        } else if (lease.imported && !nacosOwns) {
+            exchange.restamped(lease);
         } else {
             exchange.renewed(lease);
         }

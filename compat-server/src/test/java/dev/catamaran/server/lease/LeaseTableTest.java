@@ -297,6 +297,23 @@ class LeaseTableTest {
         assertThat(table.clients()).containsExactly("c");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHeartbeatAfterAnImportDoesNotHideALaterRemovalByNacos(boolean atThisMember) {
+        LeaseTable other = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        other.exchange().setPeers(List.of("a"));
+        for (LeaseTable member : List.of(table, other)) {
+            member.reports().service(NACOS, ORDERS, List.of(plain(80)), true);
+        }
+        (atThisMember ? table : other).beat(KEY, false);
+        table.exchange().receive(other.exchange().nextBatch("a", true, false), true);
+        pass(1_000);
+
+        table.reports().service(NACOS, ORDERS, List.of(), true);
+
+        assertThat(table.holders(KEY)).singleElement().returns(false, LeaseTable.Held::confirmed);
+    }
+
     @Test
     void anEchoGoesIfItsConnectionHasDeregisteredBeforeThisMemberLoadsTheTable() {
         LeaseTable holder = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
