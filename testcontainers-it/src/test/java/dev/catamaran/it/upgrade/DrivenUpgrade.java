@@ -156,9 +156,10 @@ final class DrivenUpgrade implements AutoCloseable {
         run.startServers();
         run.logIn();
         configs.createConfigs();
+        WholeUpgradeIT.begin(run);
+        // cold Nacos servers deliver configs late while the applications register
         configs.startOperator();
         configs.startClient(WholeUpgradeIT.CLIENT_1);
-        WholeUpgradeIT.begin(run);
         background.repeat(Duration.ofMillis(500), this::recordPause);
     }
 
