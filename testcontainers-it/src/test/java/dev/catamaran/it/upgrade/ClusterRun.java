@@ -337,6 +337,7 @@ abstract class ClusterRun {
         softly.assertThat(figures.failed(Kind.CONFIG_PUBLISH).size())
                 .as("failed config publishes")
                 .isZero();
+        softly.assertThat(figures.configsFarBehind()).as("configs over a minute behind").isEmpty();
         softly.assertThat(figures.longestWriteOutageSeconds())
                 .as("seconds of failing persistent writes in a row")
                 .isLessThanOrEqualTo(15);

@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The figures of a {@link ClusterRun}, computed from its observations alone. */
 record HostsFigures(List<Observation> observations) {
+
+    private static final Pattern STALE_VALUE = Pattern.compile("200 (\\d+)\\s+in place of (\\d+)");
 
     private static final int EXAMPLES = 8;
 
@@ -40,6 +44,17 @@ record HostsFigures(List<Observation> observations) {
     }
 
     /** The lists of members that lacked a live instance. */
+    /** The reads of a value that had been replaced over a minute before; values are times. */
+    List<Observation> configsFarBehind() {
+        return failed(Kind.CONFIG_READ).stream().filter(HostsFigures::isFarBehind).toList();
+    }
+
+    private static boolean isFarBehind(Observation read) {
+        Matcher values = STALE_VALUE.matcher(read.problems().get(0));
+        return !values.matches()
+                || Long.parseLong(values.group(2)) - Long.parseLong(values.group(1)) > 60_000;
+    }
+
     List<Observation> incompleteAtMembers() {
         return where(one -> one.isListingOfMember() && !one.problems().isEmpty());
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The pods that the driver runs beside the servers. */
@@ -28,12 +29,21 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         ObjectNode set = Kind.STATEFUL_SET.named(name);
         set.withObject("/spec").put("serviceName", name).set("template", pod.template());
         set.withObject("/spec/selector").set("matchLabels", labels);
+
+        api.apply(Kind.SECRET, Json.secret(name, pod.secret()));
+        api.apply(Kind.SERVICE, companionService(name, labels, templates.port()));
+        api.apply(Kind.STATEFUL_SET, set);
+    }
+
+    /** Members relay clients of 2.x to the second port, and send change notices to the third. */
+    static ObjectNode companionService(String name, JsonNode labels, int port) {
         ObjectNode service = Kind.SERVICE.named(name);
         service.withObject("/spec").set("selector", labels);
-        service.withArray("/spec/ports").addObject().put("port", templates.port());
-        api.apply(Kind.SECRET, Json.secret(name, pod.secret()));
-        api.apply(Kind.SERVICE, service);
-        api.apply(Kind.STATEFUL_SET, set);
+        ArrayNode ports = service.withArray("/spec/ports");
+        ports.addObject().put("name", "server").put("port", port);
+        ports.addObject().put("name", "client-rpc").put("port", port + 1000);
+        ports.addObject().put("name", "server-rpc").put("port", port + 1001);
+        return service;
     }
 
     Optional<String> logIfCompanionEnded(ContainerSettings settings)

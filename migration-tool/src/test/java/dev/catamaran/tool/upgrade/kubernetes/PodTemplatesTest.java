@@ -30,6 +30,15 @@ class PodTemplatesTest {
     }
 
     @Test
+    void membersReachTheCompanionOverHttpAndBothGrpcPorts() {
+        JsonNode service = HelperPods.companionService("nacos-companion", plain(), 8848);
+
+        assertThat(values(service.at("/spec/ports"), "port"))
+                .containsExactly("8848", "9848", "9849");
+        assertThat(values(service.at("/spec/ports"), "name")).doesNotHaveDuplicates();
+    }
+
+    @Test
     void bothServersOfATransitionalPodShareAVolumeForData() {
         JsonNode template = transitional(plain()).template();
 
