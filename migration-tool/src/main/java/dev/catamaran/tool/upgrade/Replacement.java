@@ -128,11 +128,29 @@ record Replacement(
             restartAfterSnapshots(node);
         }
         gate.awaitReady(step);
+        if (to == Software.CATAMARAN) {
+            observer.file().companion().ifPresent(companion -> reloadConfigs(companion.address()));
+        }
         watcher.expect(Expectation.CALM);
         // before the settle time too, since clients already use the server
         gate.requireFingerprint();
         gate.settle(step);
         pause.endAndWatch();
+    }
+
+    /**
+     * The companion hears of changes only through members. Its own scan misses the earlier ones
+     * where Java and the database have different time zones, as in the official images.
+     */
+    private void reloadConfigs(String companion) {
+        try {
+            observer.cluster().swaps().reloadConfigs(companion);
+        } catch (IOException e) {
+            observer.log()
+                    .accept(
+                            "  warning: the companion did not reload its configs, and may serve old ones: %s. Restart it before the last Nacos 1.x server stops"
+                                    .formatted(e.getMessage()));
+        }
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {

@@ -110,6 +110,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     boolean mayLoseHomes;
     boolean configGoesToCompanion;
 
+    /** Only members tell the companion of changes, so it misses those before the first. */
+    boolean companionIsStale;
+
     /** The switch that the cluster stores, which a starting server takes. */
     boolean storedChecks = true;
 
@@ -548,6 +551,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
                         forbid(name == CommandName.START_COMPANION && !schemaApplied, "old schema");
                         companionRuns = name == CommandName.START_COMPANION;
                         companionAnswersAtMs = nowMs + 20_000;
+                        companionIsStale =
+                                machines.stream()
+                                        .noneMatch(one -> one.process == Software.CATAMARAN);
                     } else {
                         apply(name, machine(address));
                     }
@@ -612,6 +618,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             if (machine.process == Software.NACOS_1 && machines.size() > 1) {
                 forbid(machine == leader && otherNacos, "the leader did not go last");
                 forbid(!otherNacos && !companionRuns, "nobody serves configuration");
+                forbid(!otherNacos && companionIsStale, "the companion has old configs");
                 forbid(!otherNacos && !configGoesToCompanion, "config writes still go to Nacos");
             }
         }

@@ -180,6 +180,11 @@ final class SimulatedSwaps implements SwapClient {
 
     @Override
     public void reloadConfigs(String address) throws IOException {
+        if (address.equals(SimulatedCluster.COMPANION)) {
+            cluster.companionIsStale &=
+                    cluster.machines.stream().noneMatch(one -> one.process == Software.CATAMARAN);
+            return;
+        }
         reloaded.add(address + " " + cluster.reach(address).version);
     }
 
