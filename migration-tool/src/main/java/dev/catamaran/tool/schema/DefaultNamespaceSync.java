@@ -1,6 +1,6 @@
 package dev.catamaran.tool.schema;
 
-import dev.catamaran.tool.model.config.ConfigWrite;
+import dev.catamaran.tool.model.config.LastModified;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,7 +35,7 @@ public final class DefaultNamespaceSync {
             """;
 
     /** A config that is stored under both tenants. */
-    public record Pair(String name, boolean differs, ConfigWrite inEmpty, ConfigWrite inPublic) {}
+    public record Pair(String name, boolean differs, LastModified inEmpty, LastModified inPublic) {}
 
     private DefaultNamespaceSync() {}
 
@@ -50,7 +50,7 @@ public final class DefaultNamespaceSync {
                 .toList();
     }
 
-    private static boolean isCopy(ConfigWrite write) {
+    private static boolean isCopy(LastModified write) {
         return write.author().equals(COPY_AUTHOR);
     }
 

@@ -3,16 +3,16 @@ package dev.catamaran.tool.schema;
 import static dev.catamaran.tool.schema.DefaultNamespaceSync.conflicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.model.config.ConfigWrite;
+import dev.catamaran.tool.model.config.LastModified;
 import dev.catamaran.tool.schema.DefaultNamespaceSync.Pair;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DefaultNamespaceSyncTest {
-    private static final ConfigWrite EARLY = new ConfigWrite("nacos", 1_000);
-    private static final ConfigWrite LATE = new ConfigWrite("nacos", 2_000);
-    private static final ConfigWrite COPY =
-            new ConfigWrite(DefaultNamespaceSync.COPY_AUTHOR, 1_000);
+    private static final LastModified EARLY = new LastModified("nacos", 1_000);
+    private static final LastModified LATE = new LastModified("nacos", 2_000);
+    private static final LastModified COPY =
+            new LastModified(DefaultNamespaceSync.COPY_AUTHOR, 1_000);
 
     @Test
     void aConfigWrittenAtNacos3AndAgainAfterTheRollbackIsNoConflict() {

@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member tells a Nacos 2.x server of deregistrations while ownership moves. */
 class GrpcDistroExporterTest {
@@ -93,34 +95,15 @@ class GrpcDistroExporterTest {
         assertThat(sent).containsExactly(Operation.DELETE);
     }
 
-    @Test
-    void aDeregistrationIsWithdrawnByTheMemberThatOwnsTheAddressOnceNacosHasJoined() {
-        Topology joined = withOtherMember(true);
-        AtomicReference<Topology> now = new AtomicReference<>(withNacosAway(joined));
-        InstanceKey moving =
-                keys().filter(one -> now.get().owner(one.address()).address().equals(OTHER))
-                        .filter(one -> joined.owner(one.address()).address().equals(SELF))
-                        .findFirst()
-                        .orElseThrow();
-        GrpcDistroExporter exporter =
-                new GrpcDistroExporter(leases, now::get, this::request, Runnable::run);
-        leases.run(table -> table.register(instance(moving)));
-        leases.run(table -> table.deregister(moving));
-
-        now.set(joined);
-        exporter.tick();
-
-        assertThat(sent).containsExactly(Operation.DELETE);
-    }
-
     /** The joining server has loaded its snapshot before, and would list the instance again. */
-    @Test
-    void aDeregistrationAtAnotherOwnerIsWithdrawnFromAJoiningServer() {
+    @ParameterizedTest
+    @ValueSource(strings = {SELF, "127.0.0.1:2"})
+    void aDeregistrationIsWithdrawnOnceNacosHasJoinedWhoeverOwnsTheAddress(String nextOwner) {
         Topology joined = withOtherMember(true);
         AtomicReference<Topology> now = new AtomicReference<>(withNacosAway(joined));
         InstanceKey moving =
                 keys().filter(one -> now.get().owner(one.address()).address().equals(OTHER))
-                        .filter(one -> joined.owner(one.address()).isNacos())
+                        .filter(one -> joined.owner(one.address()).address().equals(nextOwner))
                         .findFirst()
                         .orElseThrow();
         GrpcDistroExporter exporter =

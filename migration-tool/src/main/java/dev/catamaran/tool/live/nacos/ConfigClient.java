@@ -4,7 +4,7 @@ import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.model.config.Beta;
 import dev.catamaran.tool.model.config.Config;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.model.config.ConfigWrite;
+import dev.catamaran.tool.model.config.LastModified;
 import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.util.HashMap;
@@ -60,15 +60,15 @@ public final class ConfigClient {
 
     /** Who wrote the config last; empty if it is absent or nobody is named. */
     public String lastAuthor(ConfigKey key) throws IOException {
-        return lastWrite(key).author();
+        return lastModified(key).author();
     }
 
     /** Who wrote the config last, and when. */
-    public ConfigWrite lastWrite(ConfigKey key) throws IOException {
+    public LastModified lastModified(ConfigKey key) throws IOException {
         JsonNode json = server.call(detail(key)).anyJson();
         JsonNode config = isV3 ? json.path("data") : json;
         // despite its name, an update sets createUser too
-        return new ConfigWrite(text(config, "createUser"), config.path("modifyTime").asLong(0));
+        return new LastModified(text(config, "createUser"), config.path("modifyTime").asLong(0));
     }
 
     public ServerKind kind() {

@@ -150,8 +150,8 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
                         new DefaultNamespaceSync.Pair(
                                 key.group() + "/" + key.dataId(),
                                 differs,
-                                configs.lastWrite(twin),
-                                configs.lastWrite(key)));
+                                configs.lastModified(twin),
+                                configs.lastModified(key)));
             }
         }
         return DefaultNamespaceSync.conflicts(pairs);
