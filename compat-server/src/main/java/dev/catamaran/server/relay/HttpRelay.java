@@ -202,7 +202,8 @@ public final class HttpRelay implements Filter, AutoCloseable {
         Routing now = routing.get();
         if (!kind.writes()) {
             return new RelayedCall.Targets(
-                    RelayRoutes.isLogin(path) ? now.forLogins() : now.forReads(), now.whyNone());
+                    RelayRoutes.isLogin(path) ? now.forLogins() : now.forRelayedReads(),
+                    now.whyNone());
         }
         List<Upstream> servers = now.forWrites();
         if (kind == RelayRoutes.Kind.CONFIG_WRITE

@@ -39,15 +39,15 @@ final class RelayedCall {
     /** One change can answer all long polls at once. */
     private static final int POLL_BUFFER_BYTES = 256;
 
-    /** How long an unsent write waits: half of the 3 s in which a client may also try elsewhere. */
-    private static final Duration WRITE_HOLD = Duration.ofMillis(1_500);
+    /** How long an unsent call waits: half of the 3 s in which a client may also try elsewhere. */
+    private static final Duration HOLD = Duration.ofMillis(1_500);
 
     private static final long RETRY_MS = 100;
 
     /** The servers that can take the call now, and what to answer if there is none. */
     record Targets(List<Upstream> servers, String whyNone) {}
 
-    private final long holdEndNanos = System.nanoTime() + WRITE_HOLD.toNanos();
+    private final long holdEndNanos = System.nanoTime() + HOLD.toNanos();
     private final Supplier<Targets> targets;
     private final RelayedRequest request;
     private final RelayRoutes.Kind kind;
@@ -94,16 +94,16 @@ final class RelayedCall {
     private void route() {
         Targets now = targets.get();
         if (now.servers().isEmpty()) {
-            holdOrRefuse(now.whyNone());
+            holdOrRefuse(true, now.whyNone());
         } else {
             send(now.servers());
         }
     }
 
-    /** Routes a write that no server has received again after a pause, or refuses the call. */
-    private void holdOrRefuse(String reason) {
+    /** Routes a call that no server has received again after a pause, or refuses it. */
+    private void holdOrRefuse(boolean hold, String reason) {
         attempt = null;
-        if (kind.writes() && System.nanoTime() - holdEndNanos < 0) {
+        if (hold && System.nanoTime() - holdEndNanos < 0) {
             CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, writers)
                     .execute(this::route);
         } else {
@@ -229,6 +229,7 @@ final class RelayedCall {
                 writers.execute(
                         () ->
                                 holdOrRefuse(
+                                        kind.writes(),
                                         "the Nacos server "
                                                 + server.address()
                                                 + " cannot be reached; try again"));

@@ -70,6 +70,26 @@ public record Routing(
     }
 
     /**
+     * A companion misses the changes that are made while no Catamaran member runs, so it gets no
+     * relayed read until each listed server is known not to answer.
+     */
+    public List<Upstream> forRelayedReads() {
+        List<Upstream> readers = forReads();
+        return isSearching() && !isHandedOver()
+                ? readers.stream().filter(Upstream::member).toList()
+                : readers;
+    }
+
+    private boolean isSearching() {
+        return !allTried
+                || servers.stream()
+                        .anyMatch(
+                                server ->
+                                        server.member()
+                                                && server.state() == Upstream.State.UNTRIED);
+    }
+
+    /**
      * Nacos 2.x refuses every password until it has loaded its users, some seconds after it begins
      * to answer. Companions were started long before, so they come first.
      */

@@ -43,6 +43,18 @@ class RoutingTest {
     }
 
     @Test
+    void aCompanionGetsNoRelayedReadUntilEachListedServerWasProbed() {
+        Upstream up = member(Upstream.State.UP, false);
+
+        assertThat(new Routing(List.of(COMPANION), false, false).forRelayedReads()).isEmpty();
+        assertThat(with(member(Upstream.State.UNTRIED, false)).forRelayedReads()).isEmpty();
+        assertThat(new Routing(List.of(COMPANION, up), false, false).forRelayedReads())
+                .containsExactly(up);
+        assertThat(with(member(Upstream.State.DOWN, false)).forRelayedReads())
+                .containsExactly(COMPANION);
+    }
+
+    @Test
     void companionsWriteUntilAStartingMemberServes() {
         assertThat(with(member(Upstream.State.STARTING, true)).forWrites())
                 .containsExactly(COMPANION);
