@@ -11,6 +11,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -256,7 +257,19 @@ final class HostsApplications {
                             published.set(from);
                             publishedAt.put(clock.now(), from);
                         });
+        if (!errors.isEmpty()) {
+            errors.addAll(serversWithoutAnAddress());
+        }
         observe(Kind.CONFIG_PUBLISH, from, "", CONFIG, errors);
+    }
+
+    /** The config client tries no other server after an unknown host, and does not say so. */
+    private static List<String> serversWithoutAnAddress() {
+        return Hosts.SERVERS.stream()
+                .map(server -> server.substring(0, server.lastIndexOf(':')))
+                .filter(host -> new InetSocketAddress(host, 0).isUnresolved())
+                .map(host -> "no DNS record for " + host)
+                .toList();
     }
 
     /** Tries one server after the other, as a client that knows all of them does. */

@@ -43,7 +43,6 @@ record HostsFigures(List<Observation> observations) {
         return where(one -> one.kind() == Kind.PERSISTENT_WRITE && lost.contains(one.subject()));
     }
 
-    /** The lists of members that lacked a live instance. */
     /** The reads of a value that had been replaced over a minute before; values are times. */
     List<Observation> configsFarBehind() {
         return failed(Kind.CONFIG_READ).stream().filter(HostsFigures::isFarBehind).toList();
@@ -55,6 +54,7 @@ record HostsFigures(List<Observation> observations) {
                 || Long.parseLong(values.group(2)) - Long.parseLong(values.group(1)) > 60_000;
     }
 
+    /** The lists of members that lacked a live instance. */
     List<Observation> incompleteAtMembers() {
         return where(one -> one.isListingOfMember() && !one.problems().isEmpty());
     }

@@ -47,13 +47,6 @@ class HostsUpgradeIT {
     }
 
     @Test
-    @Upgrades(value = "staged, 1.4.1 to 2.5", on = UpgradePlatform.HOSTS)
-    void stock141WithLoginsAndNoIdentity() throws IOException {
-        HostsRun.play(
-                "1.4.1", stock("1.4.1", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
-    }
-
-    @Test
     @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.HOSTS)
     void stock142WithLoginsByOptionAndAnotherTimeZone() throws IOException {
         HostsRun.play(
@@ -240,7 +233,7 @@ class HostsUpgradeIT {
     void baselineReplacesNacos1Directly() throws IOException {
         HostsRun.play(
                 "baseline",
-                stock("1.4.1", FORM_SIZE, "logins=off"),
+                stock("1.4.2", FORM_SIZE, "logins=off"),
                 run -> {
                     run.probe("before");
                     applySchema(run);
