@@ -11,6 +11,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -196,8 +197,11 @@ final class CompanionSettings {
         settings.put("spring.sql.init.platform", "mysql");
         settings.put("spring.datasource.platform", "mysql");
         settings.put("db.num", count);
+        Optional<ZoneId> javaZone = JavaTimeZone.ofConfigStamps(database);
         for (int i = 0; i < Integer.parseInt(count); i++) {
-            require("db.url." + i, database.url(i).map(SessionTimeZone::aligned));
+            require(
+                    "db.url." + i,
+                    database.url(i).map(url -> SessionTimeZone.aligned(url, javaZone)));
             require("db.user." + i, database.user(i));
             settings.put("db.password." + i, database.password(i));
         }

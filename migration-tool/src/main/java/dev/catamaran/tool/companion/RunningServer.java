@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +47,9 @@ public final class RunningServer {
                                                 ("there is no process %d. Name the java process of"
                                                                 + " the Nacos server with --pid.")
                                                         .formatted(pid)));
-        return read(home, Path.of("/proc", Long.toString(pid)), started);
+        return JavaTimeZone.withSystemZone(
+                read(home, Path.of("/proc", Long.toString(pid)), started),
+                ZoneId.systemDefault().getId());
     }
 
     static ProcessSettings read(Path home, Path proc, Instant started) throws IOException, Refusal {

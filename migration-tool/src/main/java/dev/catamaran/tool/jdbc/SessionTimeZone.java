@@ -23,6 +23,10 @@ public final class SessionTimeZone {
     /** The driver of Nacos 1.x knows no other option, and without it takes the database's zone. */
     private static final Pattern ZONE = Pattern.compile("[?&;]serverTimezone=([^&]+)");
 
+    /** Connector/J 8.0.23 and later know both names. */
+    private static final Pattern NEW_ZONE =
+            Pattern.compile("[?&;](?:server|connection)Time[Zz]one=([^&]+)");
+
     private static final Pattern VARIABLES = Pattern.compile("(?<=[?&;]sessionVariables=)[^&]*");
     private static final Pattern LAST_TIME_ZONE = Pattern.compile("(^|,)time_zone='[^']*'$");
 
@@ -31,14 +35,18 @@ public final class SessionTimeZone {
     /**
      * The Connector/J URL with a session variable that sets the session to the present offset of
      * the URL's zone. It is an offset because MySQL knows zones by name only if their tables were
-     * loaded. A URL that names no zone is returned as it is.
+     * loaded.
+     *
+     * @param javaZone the JVM's zone, for a server whose driver assumes that zone by default;
+     *     without it, a URL that names no zone is returned as it is
      */
-    public static String aligned(String jdbcUrl) {
-        return aligned(jdbcUrl, Instant.now());
+    public static String aligned(String jdbcUrl, Optional<ZoneId> javaZone) {
+        return aligned(jdbcUrl, javaZone, Instant.now());
     }
 
-    static String aligned(String jdbcUrl, Instant now) {
-        Optional<ZoneId> zone = zoneOf(jdbcUrl);
+    static String aligned(String jdbcUrl, Optional<ZoneId> javaZone, Instant now) {
+        Optional<ZoneId> zone =
+                javaZone.isEmpty() ? zoneOf(jdbcUrl) : zoneOfNewDriver(jdbcUrl, javaZone);
         if (zone.isEmpty()) {
             return jdbcUrl;
         }
@@ -49,7 +57,8 @@ public final class SessionTimeZone {
                         .formatted(sql(zone.get().getRules().getOffset(now)).replace("+", "%2B"));
         Matcher variables = VARIABLES.matcher(url);
         if (!variables.find()) {
-            return url + (url.endsWith("&") ? "" : "&") + "sessionVariables=" + assignment;
+            String separator = !url.contains("?") ? "?" : url.matches(".*[?&]") ? "" : "&";
+            return url + separator + "sessionVariables=" + assignment;
         }
         // of several assignments to one variable, the last one holds
         String kept = LAST_TIME_ZONE.matcher(variables.group()).replaceFirst("");
@@ -62,9 +71,22 @@ public final class SessionTimeZone {
     /** The zone that a Connector/J URL names; empty also for {@code SERVER} and {@code LOCAL}. */
     public static Optional<ZoneId> zoneOf(String jdbcUrl) {
         Matcher option = ZONE.matcher(jdbcUrl);
-        if (!jdbcUrl.strip().startsWith("jdbc:mysql:") || !option.find()) {
+        return isMysql(jdbcUrl) && option.find() ? parse(option) : Optional.empty();
+    }
+
+    private static Optional<ZoneId> zoneOfNewDriver(String jdbcUrl, Optional<ZoneId> javaZone) {
+        if (!isMysql(jdbcUrl)) {
             return Optional.empty();
         }
+        Matcher option = NEW_ZONE.matcher(jdbcUrl);
+        return option.find() && !option.group(1).strip().equals("LOCAL") ? parse(option) : javaZone;
+    }
+
+    private static boolean isMysql(String jdbcUrl) {
+        return jdbcUrl.strip().startsWith("jdbc:mysql:");
+    }
+
+    private static Optional<ZoneId> parse(Matcher option) {
         try {
             String name = URLDecoder.decode(option.group(1).strip().replace("+", "%2B"), UTF_8);
             return Optional.of(ZoneId.of(name, ZoneId.SHORT_IDS));

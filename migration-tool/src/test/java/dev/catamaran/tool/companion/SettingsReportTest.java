@@ -66,6 +66,31 @@ class SettingsReportTest {
                 .contains("exposure.include=prometheus,health");
     }
 
+    /** The chart's URL names no zone, and the official image runs in Asia/Shanghai. */
+    @ParameterizedTest
+    @CsvSource({
+        "2.3.2, '', '', %2B08:00",
+        "2.3.2, '', TZ=Asia/Tokyo, %2B09:00",
+        "2.1.2, -Duser.timezone=UTC, TZ=Asia/Tokyo, %2B00:00",
+        "2.0.4, '', '', %2B08:00",
+        "2.0.4, -Dnacos.standalone=true -Dspring.datasource.platform=mysql, '', ''",
+        "1.4.2, '', '', ''",
+        "2.4.3, '', '', ''"
+    })
+    void theNextServerStampsConfigsInTheZoneOfThoseBefore(
+            String version, String flags, String environ, String offset) throws Exception {
+        release = version;
+        ProcessSettings process =
+                JavaTimeZone.withSystemZone(process("", flags, environ), "GMT+0800\n");
+
+        assertThat(new CompanionSettings(DatabaseSettings.of(process), "home").value("db.url.0"))
+                .isEqualTo(
+                        "jdbc:mysql://127.0.0.1:1/nacos"
+                                + (offset.isEmpty()
+                                        ? ""
+                                        : "?sessionVariables=time_zone='" + offset + "'"));
+    }
+
     @Test
     void nacos2GetsWhatTheProcessHad() throws Exception {
         ProcessSettings process =

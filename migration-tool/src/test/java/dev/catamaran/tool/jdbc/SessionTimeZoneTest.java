@@ -3,6 +3,8 @@ package dev.catamaran.tool.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,10 +26,10 @@ class SessionTimeZoneTest {
     void setsThePresentOffsetOfTheZoneOnce(String zone, String offset) {
         String url = URL + "serverTimezone=" + zone + "&useSSL=false";
 
-        String aligned = SessionTimeZone.aligned(url, JULY);
+        String aligned = SessionTimeZone.aligned(url, Optional.empty(), JULY);
 
         assertThat(aligned).isEqualTo(url + "&sessionVariables=time_zone='" + offset + "'");
-        assertThat(SessionTimeZone.aligned(aligned, JULY)).isEqualTo(aligned);
+        assertThat(SessionTimeZone.aligned(aligned, Optional.empty(), JULY)).isEqualTo(aligned);
     }
 
     @ParameterizedTest
@@ -35,7 +37,7 @@ class SessionTimeZoneTest {
     void keepsOtherSessionVariables(String variables) {
         String url = URL + "sessionVariables=%s&serverTimezone=UTC";
 
-        assertThat(SessionTimeZone.aligned(url.formatted(variables), JULY))
+        assertThat(SessionTimeZone.aligned(url.formatted(variables), Optional.empty(), JULY))
                 .isEqualTo(url.formatted("sql_mode='A,B',time_zone='%2B00:00'"));
     }
 
@@ -48,6 +50,24 @@ class SessionTimeZoneTest {
                 "jdbc:postgresql://db/nacos?serverTimezone=UTC"
             })
     void leavesAUrlWithoutAMysqlZoneAlone(String url) {
-        assertThat(SessionTimeZone.aligned(url, JULY)).isEqualTo(url);
+        assertThat(SessionTimeZone.aligned(url, Optional.empty(), JULY)).isEqualTo(url);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "\"\", ?sessionVariables=time_zone='%2B08:00'",
+                "?useSSL=false, &sessionVariables=time_zone='%2B08:00'",
+                "?connectionTimeZone=LOCAL, &sessionVariables=time_zone='%2B08:00'",
+                "?connectionTimeZone=UTC, &sessionVariables=time_zone='%2B00:00'",
+                "?serverTimezone=UTC, &sessionVariables=time_zone='%2B00:00'",
+                "?connectionTimeZone=SERVER, \"\""
+            })
+    void aNewDriverTakesJavasZoneUnlessTheUrlNamesOne(String options, String added) {
+        String url = "jdbc:mysql://db/nacos" + options;
+
+        assertThat(SessionTimeZone.aligned(url, Optional.of(ZoneId.of("Asia/Shanghai")), JULY))
+                .isEqualTo(url + added);
     }
 }

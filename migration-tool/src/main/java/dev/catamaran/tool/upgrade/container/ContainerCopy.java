@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.container;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.JavaTimeZone;
 import dev.catamaran.tool.companion.RunningServer;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.ServerJar;
@@ -44,6 +45,9 @@ record ContainerCopy(Path root) implements AutoCloseable {
             exit 1
             """;
 
+    /** Java prefers the file to the system's clock. */
+    private static final String SYSTEM_ZONE = "grep . /etc/timezone 2>/dev/null || date +GMT%z";
+
     static ContainerCopy create() throws IOException {
         return new ContainerCopy(Files.createTempDirectory("catamaran-container"));
     }
@@ -77,7 +81,7 @@ record ContainerCopy(Path root) implements AutoCloseable {
                                 .formatted(file, HOME));
             }
         }
-        return process;
+        return JavaTimeZone.withSystemZone(process, shell.text(SYSTEM_ZONE));
     }
 
     private void add(ContainerShell shell, String line) throws IOException, InterruptedException {

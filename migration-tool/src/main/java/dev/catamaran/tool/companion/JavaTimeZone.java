@@ -1,0 +1,52 @@
+package dev.catamaran.tool.companion;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TimeZone;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The default time zone of a Nacos server's JVM, in which some releases stamp their configs. */
+public final class JavaTimeZone {
+
+    /** Saved among the process's variables, and given to no server. */
+    private static final String SYSTEM = "SYSTEM_TIME_ZONE";
+
+    /** From 2.1.1 on, the JDBC driver assumes Java's zone; from 2.4 on, the database stamps. */
+    private static final String STAMPING_RELEASES = "2\\.(1\\.[1-9]|[23]\\.).*";
+
+    private JavaTimeZone() {}
+
+    /** The same settings, with the zone of the machine or container that runs the process. */
+    public static ProcessSettings withSystemZone(ProcessSettings process, String zone) {
+        Map<String, String> environment = new TreeMap<>(process.environment());
+        environment.put(SYSTEM, zone.strip());
+        return new ProcessSettings(
+                process.version(), process.files(), process.command(), environment);
+    }
+
+    /** Java's zone, if the server or a release on its way uses it for a URL that names none. */
+    static Optional<ZoneId> ofConfigStamps(DatabaseSettings database) {
+        return database.process()
+                .filter(
+                        process ->
+                                process.version().matches(STAMPING_RELEASES)
+                                        || (process.version().matches("2\\.[01]\\..*")
+                                                && !database.standalone()))
+                .flatMap(JavaTimeZone::of);
+    }
+
+    private static Optional<ZoneId> of(ProcessSettings process) {
+        return Stream.of(
+                        process.command().options().getOrDefault("user.timezone", ""),
+                        process.environment().getOrDefault("TZ", "").replaceFirst("^:", ""),
+                        process.environment().getOrDefault(SYSTEM, ""))
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                // like the server's JVM, this takes an unknown name for GMT
+                .map(name -> TimeZone.getTimeZone(name).toZoneId());
+    }
+}
