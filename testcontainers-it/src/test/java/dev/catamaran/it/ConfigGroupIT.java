@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
  */
 @InSuite(Suite.HANDOVER)
 @Tag("full")
-@Tag("background")
 class ConfigGroupIT {
 
     private static final Duration UP = Duration.ofMinutes(4);

@@ -41,7 +41,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @InSuite(Suite.FAULTS)
 @Tag("full")
-@Tag("background")
 class DamagedCopyIT {
 
     private static final String SERVICE = "public##DEFAULT_GROUP@@kept";

@@ -42,7 +42,6 @@ import tools.jackson.databind.json.JsonMapper;
  * time, on the same seats. Every record is then equal, field by field, on each of them.
  */
 @InSuite(value = Suite.HANDOVER, containers = true)
-@Tag("background")
 class HandoverIT {
 
     private static final Duration UP = Duration.ofMinutes(10);

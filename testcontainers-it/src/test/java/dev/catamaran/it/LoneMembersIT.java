@@ -29,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @InSuite(Suite.SCALE_OUT_IN)
 @Tag("full")
-@Tag("background")
 class LoneMembersIT {
 
     private static final Duration UP = Duration.ofMinutes(3);

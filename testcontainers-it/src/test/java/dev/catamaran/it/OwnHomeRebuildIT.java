@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Members of ours move to new addresses: phase, epoch and every record stay. */
 @InSuite(Suite.REBUILD_AFTER_ADDRESS_CHANGE)
 @Tag("full")
-@Tag("background")
 class OwnHomeRebuildIT {
 
     @TempDir Path folder;

@@ -36,7 +36,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @InSuite(Suite.REBUILD_AFTER_ADDRESS_CHANGE)
 @Tag("full")
-@Tag("background")
 class OwnServerOnRebuiltHomesIT {
 
     private static final Duration UP = Duration.ofMinutes(2);

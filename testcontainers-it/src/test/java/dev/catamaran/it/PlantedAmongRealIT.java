@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Members that are broken on purpose turn suites with real servers red. */
 @InSuite(Suite.PLANTED_FAULTS)
 @Tag("full")
+@Tag("control")
 class PlantedAmongRealIT {
 
     /** Several times what it takes beside a whole member. */

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * remedy deletes every persistent service. Rebuilt, the same servers serve every record.
  */
 @InSuite(Suite.REBUILD_AFTER_ADDRESS_CHANGE)
-@Tag("background")
 class RebuildAfterAddressChangeIT {
 
     private static final int REFUSED = 3;

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members are lost, a cluster shrinks or grows, a container moves: on real servers. */
 @InSuite(Suite.REBUILD_AFTER_ADDRESS_CHANGE)
 @Tag("full")
-@Tag("background")
 class RebuildOfVotersIT {
 
     private static final Duration UP = Duration.ofSeconds(150);

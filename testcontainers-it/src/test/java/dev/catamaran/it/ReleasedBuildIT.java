@@ -34,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Today's build runs beside each released one and keeps its interface. Additions are allowed. */
 @InSuite(Suite.RELEASED_INTERFACE)
 @Tag("full")
-@Tag("background")
 class ReleasedBuildIT {
 
     /** Names a stored instance, so that most routes answer with data. */

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Today's server and tool open the files that the released builds wrote, and miss nothing. */
 @InSuite(Suite.RELEASED_INTERFACE)
-@Tag("background")
 class ReleasedFilesIT {
 
     @TempDir Path folder;

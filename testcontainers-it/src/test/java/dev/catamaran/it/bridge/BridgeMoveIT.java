@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A hundred applications on Nacos clients move from 1.x to a new server, through every fault. */
 @InSuite(Suite.TOOLS)
 @Tag("full")
+@Tag("alone")
 class BridgeMoveIT {
 
     private static final int APPLICATIONS = 100;

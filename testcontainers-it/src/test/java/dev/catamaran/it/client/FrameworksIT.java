@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @InSuite(Suite.REAL_CLIENTS)
 @Tag("full")
+@Tag("alone")
 class FrameworksIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The tool's config client against each major version of Nacos, with logins on. */
 @InSuite(Suite.TOOLS)
 @Tag("full")
-@Tag("background")
 class ConfigClientIT {
 
     @ParameterizedTest

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @InSuite(Suite.TOOLS)
 @Tag("full")
-@Tag("background")
 class ConfigMigrationIT {
 
     private static final int CONFIGS = Integer.getInteger("catamaran.it.configs", 10_000);

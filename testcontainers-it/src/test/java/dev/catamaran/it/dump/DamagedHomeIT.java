@@ -33,7 +33,6 @@ import org.springframework.util.FileSystemUtils;
  */
 @InSuite(Suite.TOOLS)
 @Tag("full")
-@Tag("background")
 class DamagedHomeIT {
     private static final String GROUP = "data/protocol/raft/naming_persistent_service_v2";
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -41,7 +41,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class StoppedHomeExportIT {
 
     /** A folder that keeps homes and answers, so that a later run needs no server. */

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive on a machine that has only Java. RehearseIT runs from it too. */
 @InSuite(Suite.TOOLS)
-@Tag("background")
 class ReleaseIT {
 
     @TempDir Path folder;

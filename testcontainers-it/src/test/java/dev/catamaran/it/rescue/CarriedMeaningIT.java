@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the tool's stand-ins assume about Nacos, held against servers of each generation. */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class CarriedMeaningIT {
 
     private static final ServiceKey DB = new ServiceKey("public", "G", "db");

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class LiveSourcesIT {
 
     /**

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Real servers that let nobody in without a login, with tokens that live for seconds. */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class LoginIT {
 
     private static final String SECRET = "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=";

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Our own member as a target and as a source, beside a real server. */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class OwnServerIT {
 
     @TempDir Path folder;

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class RescueIntoClusterIT {
 
     /** The first write, the first of a cluster, half-way, nearly the last. */

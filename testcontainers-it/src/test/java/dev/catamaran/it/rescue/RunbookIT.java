@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * an old one, lists nothing, and answers as the old cluster did once the runbook was followed.
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
-@Tag("background")
 class RunbookIT {
 
     @TempDir Path folder;

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 @InSuite(Suite.SERVERS_UNDER_TEST)
 @Tag("full")
-@Tag("background")
 class Mysql8IT {
 
     @Test

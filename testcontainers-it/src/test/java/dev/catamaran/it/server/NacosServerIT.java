@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** One real server is enough to show that each verb does what it says. */
 @InSuite(Suite.SERVERS_UNDER_TEST)
-@Tag("background")
 class NacosServerIT {
 
     private static final Duration UP = Duration.ofMinutes(2);

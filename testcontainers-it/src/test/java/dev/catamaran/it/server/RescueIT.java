@@ -41,7 +41,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @InSuite(Suite.RESCUE_AFTER_DIRECT_JUMP)
 @Tag("full")
-@Tag("background")
 class RescueIT {
 
     private static final Duration UP = Duration.ofMinutes(3);

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code catamaran schema} on the databases of a supplied Nacos 1.x and 2.x. */
 @InSuite(Suite.WHOLE_UPGRADE)
 @Tag("full")
-@Tag("background")
 class ConfigDatabaseIT {
 
     /** Names a folder of further schema scripts, which are tried under the same two servers. */

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** {@code catamaran upgrade} under the applications and judges of {@link WholeUpgradeIT}. */
 @InSuite(Suite.WHOLE_UPGRADE)
 @Tag("full")
+@Tag("alone")
 class DriverIT {
 
     private static final String NACOS_1 = "dev.catamaran.it.upgrade.WholeUpgradeIT#nacos1";

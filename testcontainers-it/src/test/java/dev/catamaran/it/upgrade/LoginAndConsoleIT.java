@@ -33,7 +33,6 @@ import org.junit.jupiter.api.TestInstance;
 @InSuite(Suite.WHOLE_UPGRADE)
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("background")
 class LoginAndConsoleIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -41,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @InSuite(Suite.REAL_CLIENTS)
 @Tag("full")
+@Tag("alone")
 class SdksIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The verbs status, phase, hold and release, at a member that wants the admin token. */
 @InSuite(Suite.TOOLS)
 @Tag("full")
-@Tag("background")
 class StatusAndOrdersIT {
 
     @TempDir Path folder;

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @InSuite(Suite.WHOLE_UPGRADE)
 @Tag("full")
+@Tag("alone")
 class WholeUpgradeIT {
 
     static final String CLIENT_1 = "1.4.7";

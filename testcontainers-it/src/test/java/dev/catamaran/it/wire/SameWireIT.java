@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
  */
 @InSuite(Suite.REAL_CLIENTS)
 @Tag("full")
-@Tag("background")
 class SameWireIT {
 
     private final SoftAssertions softly = new SoftAssertions();

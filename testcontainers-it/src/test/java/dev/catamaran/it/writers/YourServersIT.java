@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @InSuite(value = Suite.YOUR_SERVERS, containers = true)
 @Tag("full")
+@Tag("control")
 class YourServersIT {
 
     /** System property: addresses of running servers, comma separated. */
