@@ -85,7 +85,7 @@ class JoiningIT {
                 node.list(all);
             }
             expected = oursLeads(cluster, expected);
-            expected = killEach(cluster, expected);
+            expected = killEach(cluster, version, expected);
             takeOut(cluster, expected);
         }
     }
@@ -176,9 +176,15 @@ class JoiningIT {
         }
     }
 
-    private RegistryDump killEach(ServerCluster cluster, RegistryDump before) throws Exception {
+    private RegistryDump killEach(ServerCluster cluster, String version, RegistryDump before)
+            throws Exception {
         RegistryDump expected = before;
         for (ServerNode victim : cluster.nodes()) {
+            if (version.startsWith("2.0.")) {
+                cluster.nodes()
+                        .subList(0, 2)
+                        .forEach(real -> new RealSeat(real).awaitAllVersions());
+            }
             victim.kill();
             ServerNode other = cluster.node((cluster.nodes().indexOf(victim) + 1) % 3);
             expected = GoldenLoad.oneMore(other.api(), expected);

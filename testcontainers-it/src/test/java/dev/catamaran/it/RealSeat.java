@@ -95,9 +95,27 @@ final class RealSeat {
                 .until(() -> stateOf(other).equals(state));
     }
 
-    private String stateOf(String other) throws IOException {
+    /** Until every member has reported. Nacos 2.0 falls back if one stops before that. */
+    void awaitAllVersions() {
+        await(node + " knows every member's version")
+                .atMost(SOON)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () ->
+                                assertThat(members())
+                                        .isNotEmpty()
+                                        .allMatch(
+                                                member ->
+                                                        member.path("extendInfo").has("version")));
+    }
+
+    private List<JsonNode> members() throws IOException {
         NacosApi.Reply nodes = node.api().get("/v1/core/cluster/nodes", Map.of());
-        for (JsonNode member : JsonMapper.shared().readTree(nodes.text()).path("data")) {
+        return JsonMapper.shared().readTree(nodes.text()).path("data").valueStream().toList();
+    }
+
+    private String stateOf(String other) throws IOException {
+        for (JsonNode member : members()) {
             if (member.path("address").asString("").equals(other)) {
                 return member.path("state").asString("");
             }
