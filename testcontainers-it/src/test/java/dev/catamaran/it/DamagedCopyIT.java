@@ -44,7 +44,11 @@ import tools.jackson.databind.json.JsonMapper;
 class DamagedCopyIT {
 
     private static final String SERVICE = "public##DEFAULT_GROUP@@kept";
-    private static final String INSTANCE = "/nacos/v1/ns/instance";
+    private static final String LIST = "/nacos/v1/ns/instance/list?serviceName=kept";
+
+/** Unhealthy from the start, because a health check's write would repair the damage. */
+private static final String INSTANCE = "/nacos/v1/ns/instance?serviceName=kept&port=80&ephemeral=false&healthy=false";
+
     private static final String DECIDING = "catamaran_transition";
 
     @TempDir Path folder;
@@ -134,7 +138,7 @@ class DamagedCopyIT {
     @Test
     void aRecordThatOnlyOneMemberHasInTheSecondaryGoesWhenItIsRegisteredAndDeregistered()
             throws Exception {
-        String extra = INSTANCE + "?serviceName=kept&ip=127.8.0.2&port=80&ephemeral=false";
+        String extra = INSTANCE + "&ip=127.8.0.2";
         mirrored("POST", extra);
         Path old = folder.resolve("old");
         copyFiles(snapshotOfOdd(), Files.createDirectory(old));
@@ -149,7 +153,7 @@ class DamagedCopyIT {
         mirrored("DELETE", extra);
 
         cluster.climb(fleet.addresses(), Phase.JRAFT);
-        assertThat(send("GET", odd.address(), INSTANCE + "/list?serviceName=kept", ""))
+        assertThat(send("GET", odd.address(), LIST, ""))
                 .contains("127.8.0.1")
                 .doesNotContain("127.8.0.2");
     }
@@ -230,7 +234,7 @@ class DamagedCopyIT {
     }
 
     private void write(int weight) {
-        String call = INSTANCE + "?serviceName=kept&ip=127.8.0.1&port=80&ephemeral=false&weight=";
+        String call = INSTANCE + "&ip=127.8.0.1&weight=";
         await("an acknowledged write")
                 .atMost(SOON)
                 .until(() -> send("POST", sound, call + weight, "").equals("ok"));
@@ -246,7 +250,7 @@ class DamagedCopyIT {
     }
 
     private double weightAt(String member) throws IOException, InterruptedException {
-        String answer = send("GET", member, INSTANCE + "/list?serviceName=kept", "");
+        String answer = send("GET", member, LIST, "");
         return answer.startsWith("{") ? json(answer).at("/hosts/0/weight").asDouble(0) : 0;
     }
 
