@@ -51,8 +51,10 @@ class PlantedFaultIT {
         RehearsalReport report =
                 rehearse(
                         FaultPlanter.MIRROR_FORGETS_DELETES,
-                        new Step.Checkpoint(true),
-                        new Step.Move(Phase.JRAFT, false, false));
+                        // the first copy deletes nothing, so clients must go on writing after it
+                        new Step.Checkpoint(false),
+                        new Step.KillMember(Step.Victim.FOLLOWER),
+                        new Step.Checkpoint(true));
 
         assertThat(report.verdict()).isEqualTo(RehearsalReport.Verdict.FAILED);
         assertThat(report.tally().isClean())
