@@ -46,8 +46,9 @@ class DamagedCopyIT {
     private static final String SERVICE = "public##DEFAULT_GROUP@@kept";
     private static final String LIST = "/nacos/v1/ns/instance/list?serviceName=kept";
 
-/** Unhealthy from the start, because a health check's write would repair the damage. */
-private static final String INSTANCE = "/nacos/v1/ns/instance?serviceName=kept&port=80&ephemeral=false&healthy=false";
+    /** Unhealthy from the start, because a health check's write would repair the damage. */
+    private static final String INSTANCE =
+            "/nacos/v1/ns/instance?serviceName=kept&port=80&ephemeral=false&healthy=false";
 
     private static final String DECIDING = "catamaran_transition";
 
