@@ -265,7 +265,10 @@ class ConfigDatabaseIT {
                                                         "9"))
                                         .text())
                         .contains("shop:*:*");
-                post(next, "/v1/auth/login", user);
+                // Nacos 2.x loads its users some seconds after it begins to answer
+                await("the login")
+                        .atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> post(next, "/v1/auth/login", user));
                 assertThat(
                                 next.api()
                                         .send(
