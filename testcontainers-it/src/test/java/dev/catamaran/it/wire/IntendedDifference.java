@@ -45,6 +45,9 @@ enum IntendedDifference {
      */
     GENERATED_INSTANCE_ID,
 
+    /** The Go and Python SDKs take 301 for a healthy connection, and would never connect again. */
+    HEALTH_CHECK_FAILS_WITH_503,
+
     /** Nacos's parameter check answers in the request's own type; the error code is the same. */
     TYPE_OF_A_REFUSAL;
 
@@ -70,7 +73,8 @@ enum IntendedDifference {
                     List.of(LEGACY, FINALIZED);
             case AN_EDIT_REGISTERS, LEAST_WEIGHT, PROTECTS_PERSISTENT_SERVICES ->
                     List.of(FINALIZED);
-            case GENERATED_INSTANCE_ID, TYPE_OF_A_REFUSAL -> List.of(FINALIZED, LEGACY_GRPC);
+            case GENERATED_INSTANCE_ID, HEALTH_CHECK_FAILS_WITH_503, TYPE_OF_A_REFUSAL ->
+                    List.of(FINALIZED, LEGACY_GRPC);
         };
     }
 
@@ -120,6 +124,11 @@ enum IntendedDifference {
             case GENERATED_INSTANCE_ID ->
                     path.matches(HOST + "instanceId")
                             && at.nacos().asString().matches(".*#(|null)#.*|.*#orders");
+            case HEALTH_CHECK_FAILS_WITH_503 ->
+                    at.isOf("HealthCheckRequest")
+                            && path.equals("/body/errorCode")
+                            && at.nacos().asInt(0) == 301
+                            && at.member().asInt(0) == 503;
             case TYPE_OF_A_REFUSAL ->
                     at.ofNacos().tree().at("/body/message").asString("").startsWith("Param check")
                             && path.matches("/type|/body/resultCode");
