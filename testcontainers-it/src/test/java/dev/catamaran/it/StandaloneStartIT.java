@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("control")
 class StandaloneStartIT {
 
-    private static final int MAX_STARTS = 40;
+    private static final int MAX_STARTS = 25;
     private static final Duration UP = Duration.ofMinutes(4);
     private static final List<String> GROUPS =
             List.of(
@@ -35,13 +37,13 @@ class StandaloneStartIT {
 
     @Test
     void aRestartCanLeaveARaftGroupUnreported() throws Exception {
+        ExecutorService busy = keepProcessorsBusy();
         try (ServerCluster cluster = RealServers.nacos("2.0.4").standalone()) {
             ServerNode server = cluster.node(0);
             int starts = 0;
             boolean reported = true;
             while (reported && starts < MAX_STARTS) {
-                server.stop();
-                server.start();
+                server.restart();
                 server.awaitUp(UP);
                 starts++;
                 reported = reportsEveryGroupInTime(server);
@@ -52,7 +54,24 @@ class StandaloneStartIT {
             assertThat(server.logs().resolve("alipay-jraft.log"))
                     .content()
                     .contains("NullPointerException", "NacosStateMachine.onLeaderStart");
+        } finally {
+            busy.shutdownNow();
         }
+    }
+
+    /** The race needs the starting thread to wait for a processor. */
+    private static ExecutorService keepProcessorsBusy() {
+        int processors = Runtime.getRuntime().availableProcessors();
+        ExecutorService threads = Executors.newFixedThreadPool(processors);
+        for (int i = 0; i < processors; i++) {
+            threads.execute(
+                    () -> {
+                        while (!Thread.interrupted()) {
+                            Thread.onSpinWait();
+                        }
+                    });
+        }
+        return threads;
     }
 
     private static boolean reportsEveryGroupInTime(ServerNode server) {
