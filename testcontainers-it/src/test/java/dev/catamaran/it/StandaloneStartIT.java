@@ -12,8 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,9 @@ import org.junit.jupiter.api.Test;
 @Tag("control")
 class StandaloneStartIT {
 
-    private static final int MAX_STARTS = 25;
+    /** Nacos loses the race in about one start of fifty. */
+    private static final int MAX_STARTS = 200;
+
     private static final Duration UP = Duration.ofMinutes(4);
     private static final List<String> GROUPS =
             List.of(
@@ -37,13 +37,13 @@ class StandaloneStartIT {
 
     @Test
     void aRestartCanLeaveARaftGroupUnreported() throws Exception {
-        ExecutorService busy = keepProcessorsBusy();
         try (ServerCluster cluster = RealServers.nacos("2.0.4").standalone()) {
             ServerNode server = cluster.node(0);
             int starts = 0;
             boolean reported = true;
             while (reported && starts < MAX_STARTS) {
-                server.restart();
+                server.stop();
+                server.start();
                 server.awaitUp(UP);
                 starts++;
                 reported = reportsEveryGroupInTime(server);
@@ -54,24 +54,7 @@ class StandaloneStartIT {
             assertThat(server.logs().resolve("alipay-jraft.log"))
                     .content()
                     .contains("NullPointerException", "NacosStateMachine.onLeaderStart");
-        } finally {
-            busy.shutdownNow();
         }
-    }
-
-    /** The race needs the starting thread to wait for a processor. */
-    private static ExecutorService keepProcessorsBusy() {
-        int processors = Runtime.getRuntime().availableProcessors();
-        ExecutorService threads = Executors.newFixedThreadPool(processors);
-        for (int i = 0; i < processors; i++) {
-            threads.execute(
-                    () -> {
-                        while (!Thread.interrupted()) {
-                            Thread.onSpinWait();
-                        }
-                    });
-        }
-        return threads;
     }
 
     private static boolean reportsEveryGroupInTime(ServerNode server) {
