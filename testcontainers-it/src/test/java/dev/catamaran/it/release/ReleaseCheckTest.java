@@ -1,0 +1,107 @@
+package dev.catamaran.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The guards of {@code release/check}, in a repository of one commit with a stand-in for Maven. */
+class ReleaseCheckTest {
+
+    /** Builds an archive of one file, and knows one suite. */
+    private static final String MAVEN =
+            """
+            #!/bin/sh -e
+            case "$*" in
+            *maven.test.skip*)
+                cd target
+                mkdir catamaran
+                echo built >catamaran/server.jar
+                tar -czf catamaran-0.tar.gz catamaran
+                sha256sum catamaran-0.tar.gz >catamaran-0.tar.gz.sha256
+                ;;
+            *-Dtest=OneIT*)
+                echo '[INFO] Running OneIT'
+                echo '1 tests: 1 passed.' >target/release-check/compatibility.md
+                ;;
+            esac
+            echo BUILD SUCCESS
+            """;
+
+    @TempDir Path folder;
+
+    @BeforeEach
+    void createTheRepository() throws Exception {
+        Files.writeString(folder.resolve("mvn"), MAVEN);
+        String script =
+                """
+                cd "$1"
+                chmod +x mvn
+                touch nacos-server-2.5.1.tar.gz
+                mkdir -p clone/release
+                cp "$2/release/check" clone/release
+                cd clone
+                echo target >.gitignore
+                git init -q
+                git add .
+                git -c user.name=test -c user.email=test@localhost commit -qm first
+                """;
+        Output.of("sh", "-ec", script, "sh", "" + folder, "" + UnpackedRelease.checkout())
+                .succeeded();
+    }
+
+    @Test
+    void aNameThatMatchesNoTestIsAnErrorEvenWithEarlierResults() throws Exception {
+        assertThat(check("--only", "OneIT").succeeded()).contains("1 passed");
+
+        Output output = check("--only", "MisspeltIT");
+
+        assertThat(output.exit()).as(output.text()).isEqualTo(2);
+        assertThat(output.text()).contains("MisspeltIT").doesNotContain("1 passed");
+    }
+
+    @Test
+    void aResumedCheckTestsTheArchiveAndNotAnEditedInstallation() throws Exception {
+        Path jar = folder.resolve("clone/target/release-check/installation/server.jar");
+        check("--only", "OneIT").succeeded();
+        Files.writeString(jar, "edited");
+
+        check("--only", "OneIT").succeeded();
+
+        assertThat(jar).hasContent("built");
+    }
+
+    @Test
+    void resultsOfAnotherProductAreRefused() throws Exception {
+        check("--only", "OneIT").succeeded();
+        Files.writeString(folder.resolve("clone/target/release-check/commit"), "00000000");
+
+        Output output = check("--only", "OneIT");
+
+        assertThat(output.exit()).as(output.text()).isEqualTo(3);
+        assertThat(output.text()).contains("results of commit 00000000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--out,''", "--out,--dry-run", "--only,''", "--only,--dry-run"})
+    void anOptionWithoutItsValueIsAnError(String option, String next) throws Exception {
+        Output output = check(option, next);
+
+        assertThat(output.exit()).as(output.text()).isEqualTo(2);
+        assertThat(output.text()).contains(option + " needs");
+    }
+
+    private Output check(String option, String value) throws Exception {
+        ProcessBuilder command =
+                new ProcessBuilder("bash", "clone/release/check", option, value, "" + folder)
+                        .directory(folder.toFile());
+        command.environment().put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
+        return Output.of(command);
+    }
+}
