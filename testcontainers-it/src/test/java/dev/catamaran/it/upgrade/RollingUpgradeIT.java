@@ -9,6 +9,7 @@ import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
+import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -179,10 +180,39 @@ class RollingUpgradeIT {
                     HostsUpgradeIT.applySchema(run);
                     for (int host : Hosts.NUMBERS) {
                         replaceByHand(run, host, target);
+                        new Recorder().idle(Duration.ofSeconds(30));
                     }
                     run.audit();
                     run.assertRelease(target);
                 });
+    }
+
+    /**
+     * The control of the roll to 3.x. A server is behind for so short a time that the three starts
+     * of a plain roll can miss it, so one server is restarted until a read shows it.
+     */
+    @Test
+    @Tag("control")
+    void controlAStartedNacos3ServesOldConfigs() throws IOException {
+        HostsRun.play(
+                "restarts-" + LAST,
+                stock(TARGET, FORM_SIZE, "logins=file"),
+                run -> {
+                    HostsUpgradeIT.applySchema(run);
+                    replaceByHand(run, 2, LAST);
+                    for (int start = 2; start <= 20 && !servedAnOldConfig(run, 2); start++) {
+                        run.note("start " + start + " of host 2");
+                        run.hosts.on(2, "rm /opt/nacos-2/logs/start*; systemctl restart nacos2");
+                        awaitStart(run, 2);
+                    }
+                    run.softly.assertThat(servedAnOldConfig(run, 2)).as("a stale read").isTrue();
+                });
+    }
+
+    private static boolean servedAnOldConfig(HostsRun run, int host) throws IOException {
+        new Recorder().idle(Duration.ofSeconds(5));
+        return run.figures().failed(Kind.CONFIG_READ).stream()
+                .anyMatch(read -> read.server().equals(Hosts.SERVERS.get(host - 1)));
     }
 
     private static void replaceByHand(HostsRun run, int host, String target) throws IOException {
@@ -210,6 +240,10 @@ class RollingUpgradeIT {
                 systemd-run --unit=nacos2 --service-type=forking --uid=nacos --working-directory=/opt/nacos-2 \\
                     --setenv=JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 /bin/bash /opt/nacos-2/bin/startup.sh
                 """);
+        awaitStart(run, host);
+    }
+
+    private static void awaitStart(HostsRun run, int host) {
         await("Nacos to start on host " + host)
                 .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofSeconds(1))
@@ -220,6 +254,5 @@ class RollingUpgradeIT {
                                         host,
                                         "cat /opt/nacos-2/logs/start* | grep 'started"
                                                 + " successfully'"));
-        new Recorder().idle(Duration.ofSeconds(30));
     }
 }
