@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * can move the writes to the companions earlier; members then carry the notices both ways.
  *
  * @param servers in this member's order of preference
- * @param allTried whether every other member has been called since this member started
+ * @param allTried whether this member has finished looking for the others since its start
  * @param onlyCatamaran whether every member answers as Catamaran, so that no Nacos server can be
  *     starting at a listed address
  * @param prefersCompanions whether companions get all calls, by order, as long as one is up

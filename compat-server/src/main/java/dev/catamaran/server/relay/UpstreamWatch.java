@@ -39,6 +39,9 @@ public final class UpstreamWatch implements Supplier<Routing> {
 
     private static final long INTERVAL_MS = 500;
 
+    /** Ten seconds, in which a cold JVM's calls can time out although every peer is up. */
+    static final int STARTUP_ROUNDS = 20;
+
     private final RelaySettings settings;
     private final MemberDirectory members;
     private final UpstreamClient client;
@@ -46,6 +49,7 @@ public final class UpstreamWatch implements Supplier<Routing> {
     private final List<Consumer<Routing>> listeners = new CopyOnWriteArrayList<>();
     private volatile Routing routing = Routing.UNKNOWN;
     private boolean prefersCompanions;
+    private long rounds;
 
     private static final class Health {
         private Upstream.State state = Upstream.State.UNTRIED;
@@ -90,7 +94,8 @@ public final class UpstreamWatch implements Supplier<Routing> {
         update();
     }
 
-    private synchronized void probeAll(Executor thread) {
+    synchronized void probeAll(Executor thread) {
+        rounds++;
         update();
         for (Upstream server : routing.servers()) {
             Health known = requireNonNull(health.get(server.base()));
@@ -160,11 +165,7 @@ public final class UpstreamWatch implements Supplier<Routing> {
         Routing next =
                 new Routing(
                         preferred,
-                        others.stream()
-                                .allMatch(
-                                        member ->
-                                                member.kind() != MemberInfo.Kind.UNKNOWN
-                                                        || member.reachable().isPresent()),
+                        allTried(others, preferred),
                         others.stream()
                                 .allMatch(
                                         member ->
@@ -175,6 +176,24 @@ public final class UpstreamWatch implements Supplier<Routing> {
             routing = next;
             listeners.forEach(listener -> listener.accept(next));
         }
+    }
+
+    /**
+     * Failed first calls would send clients to a companion that has missed changes, because only
+     * Catamaran members pass them on. They count only once a peer has answered, or after a while.
+     */
+    private boolean allTried(List<MemberInfo> others, List<Upstream> servers) {
+        boolean failuresCount =
+                rounds > STARTUP_ROUNDS
+                        || others.isEmpty()
+                        || others.stream().anyMatch(one -> one.kind() == MemberInfo.Kind.CATAMARAN)
+                        || servers.stream().anyMatch(server -> server.member() && server.isUp());
+        return failuresCount
+                && others.stream()
+                        .allMatch(
+                                member ->
+                                        member.kind() != MemberInfo.Kind.UNKNOWN
+                                                || member.reachable().isPresent());
     }
 
     private Upstream.State state(URI base) {
