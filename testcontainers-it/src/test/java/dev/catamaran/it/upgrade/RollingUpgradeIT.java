@@ -209,10 +209,20 @@ class RollingUpgradeIT {
                 });
     }
 
+    /** Waits for five more answers of the server, whose port opens after its log says "started". */
     private static boolean servedAnOldConfig(HostsRun run, int host) throws IOException {
-        new Recorder().idle(Duration.ofSeconds(5));
-        return run.figures().failed(Kind.CONFIG_READ).stream()
-                .anyMatch(read -> read.server().equals(Hosts.SERVERS.get(host - 1)));
+        int before = configReads(run, host).size();
+        await("config reads at host " + host)
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> configReads(run, host).size() >= before + 5);
+        return configReads(run, host).stream().anyMatch(read -> !read.ok());
+    }
+
+    private static List<Observation> configReads(HostsRun run, int host) throws IOException {
+        String server = Hosts.SERVERS.get(host - 1);
+        return run.figures()
+                .where(one -> one.kind() == Kind.CONFIG_READ && one.server().equals(server));
     }
 
     private static void replaceByHand(HostsRun run, int host, String target) throws IOException {
