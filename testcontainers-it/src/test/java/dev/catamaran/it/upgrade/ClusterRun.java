@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.history.instances.Recording;
+import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import dev.catamaran.judgement.Phase;
@@ -197,9 +198,15 @@ abstract class ClusterRun {
 
     /** Notes the figures since a time. */
     void noteFigures(String title, long from) throws IOException {
-        figures().since(from).summary().stream()
-                .filter(line -> !line.startsWith(" "))
-                .forEach(line -> note(title + ": " + line));
+        addToMatrix(title, figures().since(from)).forEach(line -> note(title + ": " + line));
+    }
+
+    /** Publishes the totals, so that a reader can trace the figures of the docs; returns them. */
+    private List<String> addToMatrix(String period, HostsFigures figures) {
+        List<String> totals =
+                figures.summary().stream().filter(line -> !line.startsWith(" ")).toList();
+        Witness.figure("cluster " + folder.getFileName(), period, String.join("; ", totals));
+        return totals;
     }
 
     private void request(String request) throws IOException {
@@ -349,6 +356,7 @@ abstract class ClusterRun {
                 new ArrayList<>(List.of("== " + folder.getFileName() + " (times in UTC)"));
         summary.addAll(notes);
         summary.addAll(figures().summary());
+        addToMatrix("the whole run", figures());
         if (arguments != null) {
             List<String> leaks = new ArrayList<>(arguments.leaks());
             leaks.addAll(leaksInFiles());
