@@ -24,7 +24,11 @@ record Canaries(Observer observer, String jobId, String host) {
                     requireNoOtherDriver();
                     observer.cluster().write(nodes().get(0), Canary.LOCK, holder);
                     observer.ticker().pause(LOCK_DELAY);
-                    return unseen(List.of(Canary.LOCK), holder);
+                    List<String> unseen = unseen(List.of(Canary.LOCK), holder);
+                    if (!unseen.isEmpty()) {
+                        storeIfOnlySomeShow(Canary.LOCK);
+                    }
+                    return unseen;
                 });
     }
 
@@ -62,8 +66,28 @@ record Canaries(Observer observer, String jobId, String host) {
                     for (Canary canary : all) {
                         observer.cluster().write(nodes().get(canary.number() - 1), canary, value);
                     }
-                    return observer.poll("canaries", VISIBLE_WITHIN, () -> unseen(all, value));
+                    List<String> unseen =
+                            observer.poll("canaries", VISIBLE_WITHIN, () -> unseen(all, value));
+                    if (!unseen.isEmpty()) {
+                        all.stream()
+                                .filter(canary -> canary.kind() == Canary.Kind.PERSISTENT)
+                                .forEach(this::storeIfOnlySomeShow);
+                    }
+                    return unseen;
                 });
+    }
+
+    /**
+     * Nacos 1.x keeps a service that it failed to store, as before its first election, and never
+     * tries again. The other servers then list none of its instances, however often they are
+     * written.
+     */
+    private void storeIfOnlySomeShow(Canary canary) {
+        List<String> showing = nodes().stream().filter(node -> shows(node, canary)).toList();
+        if (showing.size() < nodes().size()) {
+            showing.forEach(
+                    node -> isDone(node, at -> observer.cluster().storeService(at, canary)));
+        }
     }
 
     private List<String> unseen(List<Canary> canaries, String value) throws IOException {
@@ -108,18 +132,18 @@ record Canaries(Observer observer, String jobId, String host) {
         if (!observer.otherDrivers(jobId).isEmpty()) {
             return List.of();
         }
-        List<String> showing = nodes().stream().filter(this::showsLock).toList();
+        List<String> showing = nodes().stream().filter(node -> shows(node, Canary.LOCK)).toList();
         showing.stream()
                 .findFirst()
                 .ifPresent(node -> isDone(node, at -> observer.cluster().remove(at, Canary.LOCK)));
         return showing;
     }
 
-    private boolean showsLock(String node) {
+    private boolean shows(String node, Canary canary) {
         try {
-            return observer.cluster().read(node, Canary.LOCK).isPresent();
+            return observer.cluster().read(node, canary).isPresent();
         } catch (IOException down) {
-            // it gets the removal from the others when it is back
+            // it gets any change from the others when it is back
             return false;
         }
     }

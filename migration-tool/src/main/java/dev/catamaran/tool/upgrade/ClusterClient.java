@@ -37,6 +37,9 @@ public interface ClusterClient {
 
     Optional<String> read(String address, Canary canary) throws IOException;
 
+    /** Makes a server of 1.x store and replicate the service of a canary that it shows. */
+    void storeService(String address, Canary canary) throws IOException;
+
     /** Removes a canary; does nothing if it is not there. */
     void remove(String address, Canary canary) throws IOException;
 

@@ -236,6 +236,23 @@ class DriverTest {
     }
 
     @Test
+    void aRollbackStoresTheServiceOfACanaryThatWasCreatedWithoutALeader() {
+        pauseAfter(run, "jraft");
+        cluster.unstored.add(new Canary(Canary.Kind.PERSISTENT, 1, false));
+
+        run.assertEndsOn(Software.NACOS_1, run.rollback(), "rolled back");
+        assertThat(cluster.unstored).isEmpty();
+    }
+
+    @Test
+    void theLockIsTakenAlthoughNacosFailedToStoreItsService() {
+        cluster.unstored.add(Canary.LOCK);
+
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+        assertThat(cluster.unstored).isEmpty();
+    }
+
+    @Test
     void aPersistentInstanceThatAllNodesLostFailsTheGate() {
         atFirstMember(
                 member -> {

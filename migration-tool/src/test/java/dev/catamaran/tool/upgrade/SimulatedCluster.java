@@ -122,6 +122,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     /** How many removals of the lock are acknowledged and then undone, as Nacos 2.x may do. */
     int undoneUnlocks;
 
+    /** Canaries whose service only the last machine knows, because it failed to store it. */
+    final Set<Canary> unstored = new HashSet<>();
+
     final SimulatedSwaps swaps = new SimulatedSwaps(this);
 
     private int writes;
@@ -395,7 +398,20 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
             throw new IOException(address + " does not answer");
         }
         return Optional.ofNullable(canaries.get(canary))
+                .filter(value -> !unstored.contains(canary) || isLast(address))
                 .filter(value -> !machine(address).blindToCanaries);
+    }
+
+    @Override
+    public void storeService(String address, Canary canary) throws IOException {
+        reach(address);
+        if (isLast(address)) {
+            unstored.remove(canary);
+        }
+    }
+
+    private boolean isLast(String address) {
+        return machines.indexOf(machine(address)) == machines.size() - 1;
     }
 
     @Override

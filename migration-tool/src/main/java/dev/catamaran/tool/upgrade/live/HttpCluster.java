@@ -172,6 +172,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
+    public void storeService(String address, Canary canary) throws IOException {
+        new CanaryCalls(reader(address).server(), reader(address).kind(), canary).storeService();
+    }
+
+    @Override
     public void remove(String address, Canary canary) throws IOException {
         new CanaryCalls(reader(address).server(), reader(address).kind(), canary).remove();
     }
