@@ -2,11 +2,9 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.live.nacos.Generation;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
-import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.upgrade.Canary;
 import java.io.IOException;
@@ -41,16 +39,8 @@ record CanaryCalls(LiveServer server, ServerKind kind, Canary canary) {
                 .findFirst();
     }
 
-    /**
-     * Any update stores the service. Only Nacos 1.x needs one, and 2.x would note it as ephemeral.
-     */
     void storeService() throws IOException {
-        if (kind.generation() == Generation.V1X) {
-            server.once(
-                    ServerCall.of("PUT", "/v1/ns/service")
-                            .grouped(service(canary))
-                            .with("protectThreshold", "0"));
-        }
+        instances().storeService(service(canary));
     }
 
     void remove() throws IOException {
