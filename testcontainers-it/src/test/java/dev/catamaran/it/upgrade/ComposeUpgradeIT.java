@@ -127,12 +127,13 @@ class ComposeUpgradeIT {
     @Test
     @Upgrades(value = "rolling, 2.5.1 to 3.0.3", on = UpgradePlatform.COMPOSE)
     void rollTo3WithARollback() throws IOException {
+        Path target = HostsSupplies.archive("3.0.3");
         ContainerRun.play(
                 "compose-roll",
                 "2.5.1",
                 PROGRAMS,
                 run -> {
-                    Path file = start(run, "ip", HostsSupplies.archive("3.0.3"));
+                    Path file = start(run, "ip", target);
                     run.connect(FIXED_ADDRESSES);
                     run.rollWithARollback("2.5.1", "3.0.3", "--compose=" + file);
                 },

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.opentest4j.TestAbortedException;
 
 /** One test on {@link Hosts}. */
 final class HostsRun extends ClusterRun {
@@ -65,6 +66,10 @@ final class HostsRun extends ClusterRun {
                 run.note("Nacos 1.x processes: " + run.nacos1Processes());
             }
             background.assertNoFailure();
+        } catch (TestAbortedException notSupplied) {
+            // a scenario that lacks a distribution is listed as not run, unless it had failed
+            run.softly.assertAll();
+            throw notSupplied;
         } catch (IOException | RuntimeException | AssertionError e) {
             run.softly.fail("the scenario ended early: " + e, e);
         }
