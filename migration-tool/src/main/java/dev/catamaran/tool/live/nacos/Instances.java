@@ -128,15 +128,13 @@ public record Instances(Transport transport, ServerKind kind) {
 
     /**
      * Makes Nacos 1.x store a service that it holds only in memory, by an update that sets the
-     * default protection threshold. Nacos 2.x needs none, and would note the service as ephemeral.
+     * default protection threshold. Not for Nacos 2.x, which would note the service as ephemeral.
      */
     public void storeService(ServiceKey service) throws IOException {
-        if (kind.generation() == Generation.V1X) {
-            transport.send(
-                    ServerCall.of("PUT", Interface.of(kind).service())
-                            .grouped(service)
-                            .with("protectThreshold", "0"));
-        }
+        transport.send(
+                ServerCall.of("PUT", Interface.V1.service())
+                        .grouped(service)
+                        .with("protectThreshold", "0"));
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import java.io.IOException;
 import java.time.Duration;
@@ -173,7 +174,12 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void storeService(String address, Canary canary) throws IOException {
-        new CanaryCalls(reader(address).server(), reader(address).kind(), canary).storeService();
+        // a reader's kind names only the API, which Nacos 1.x and 2.x share
+        if (node(address).software() == Software.NACOS_1) {
+            run(
+                    address,
+                    node -> new CanaryCalls(node.server(), node.kind(), canary).storeService());
+        }
     }
 
     @Override

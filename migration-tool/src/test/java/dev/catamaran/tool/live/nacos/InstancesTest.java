@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,22 +30,5 @@ class InstancesTest {
 
         assertThat(calls.registration(instance).toString()).contains(path);
         assertThat(calls.removal(instance).toString()).contains(path);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"V1X,1.4.8,PUT /v1/ns/service", "V2X,2.5.1,''", "V3X,3.0.3,''"})
-    void onlyNacos1IsAskedToStoreAService(Generation generation, String version, String request)
-            throws IOException {
-        List<String> sent = new ArrayList<>();
-        Transport transport =
-                call -> {
-                    sent.add(call.toString());
-                    return new ServerReply(call, 200, "ok", Map.of());
-                };
-
-        new Instances(transport, new ServerKind(generation, version))
-                .storeService(ServiceKey.of("public", "G", "s"));
-
-        assertThat(String.join(",", sent)).isEqualTo(request);
     }
 }
