@@ -30,10 +30,8 @@ import org.junit.jupiter.api.Test;
 @Tag("control")
 class ForwardedFailureIT {
 
-    /** The error text repeats this name, and so exceeds 8 KB as with some twenty instances. */
-    private static final String LONG_NAME = "s".repeat(3_000);
-
-    private static final String FAILURE = "Raft put failed";
+    /** The error text repeats this name, and so exceeds 16 KB, as with some forty instances. */
+    private static final String LONG_NAME = "s".repeat(6_000);
 
     @Test
     void aServerThatForwardsAWritePassesALongFailureOnAs200() throws Exception {
@@ -53,28 +51,17 @@ class ForwardedFailureIT {
                 server.start();
             }
 
-            assertThat(statusesOfFailedWrites(cluster, "short")).containsExactly(500, 500);
-            assertThat(statusesOfFailedWrites(cluster, LONG_NAME))
-                    .containsExactlyInAnyOrder(500, 200);
+            // each server takes all writes itself until it sees the other
+            await().atMost(Duration.ofMinutes(4))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> assertFailsThroughEach(cluster, LONG_NAME, 500, 200));
+            assertFailsThroughEach(cluster, "short", 500, 500);
         }
     }
 
-    /** Registers through each server, until all of them answer that the write has failed. */
-    private static List<Integer> statusesOfFailedWrites(ServerCluster cluster, String service) {
-        return await()
-                .atMost(Duration.ofMinutes(4))
-                .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptionsInstanceOf(IOException.class)
-                .until(
-                        () -> registerThroughEach(cluster, service),
-                        replies -> replies.stream().allMatch(one -> one.text().contains(FAILURE)))
-                .stream()
-                .map(Reply::status)
-                .toList();
-    }
-
-    private static List<Reply> registerThroughEach(ServerCluster cluster, String service)
-            throws IOException {
+    private static void assertFailsThroughEach(
+            ServerCluster cluster, String service, Integer... statuses) throws IOException {
         Map<String, String> instance =
                 Map.of(
                         "serviceName",
@@ -85,10 +72,12 @@ class ForwardedFailureIT {
                         "9",
                         "ephemeral",
                         "false");
-        List<Reply> replies = new ArrayList<>();
+        List<Integer> answered = new ArrayList<>();
         for (ServerNode server : cluster.nodes()) {
-            replies.add(server.api().send("POST", "/v1/ns/instance", instance));
+            Reply reply = server.api().send("POST", "/v1/ns/instance", instance);
+            assertThat(reply.text()).contains("Raft put failed");
+            answered.add(reply.status());
         }
-        return replies;
+        assertThat(answered).containsExactlyInAnyOrder(statuses);
     }
 }
