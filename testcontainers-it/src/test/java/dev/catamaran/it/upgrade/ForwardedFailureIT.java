@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("control")
 class ForwardedFailureIT {
 
-    /** The error text repeats this name, and so exceeds 16 KB, as with some forty instances. */
+    /** The error text repeats this name, and so exceeds 16 KB, as that of a large service does. */
     private static final String LONG_NAME = "s".repeat(6_000);
 
     @Test
