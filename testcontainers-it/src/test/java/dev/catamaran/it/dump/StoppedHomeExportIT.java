@@ -105,7 +105,7 @@ class StoppedHomeExportIT {
             assertThat(answered.instances()).isEqualTo(SmallRegistry.INSTANCES);
             Path export = temporary.resolve(home.getFileName() + ".jsonl");
             Path output = temporary.resolve("output");
-            int exit = export(home, export, output);
+            int exit = export("--from", home.toString(), export, output);
             if (version.startsWith("1.3.")) {
                 // 1.3.1 and 1.3.2 delete the files that they write, so no export can be right
                 assertThat(exit).isEqualTo(3);
@@ -131,10 +131,9 @@ class StoppedHomeExportIT {
         return home.resolveSibling(home.getFileName() + "-answers.json");
     }
 
-    private static int export(Path home, Path export, Path output) throws Exception {
+    static int export(String option, String source, Path export, Path output) throws Exception {
         List<String> command =
-                Distribution.here()
-                        .tool("export", "--from", home.toString(), "--out", export.toString());
+                Distribution.here().tool("export", option, source, "--out", export.toString());
         Process tool =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
@@ -246,6 +245,10 @@ class StoppedHomeExportIT {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(
                         () -> {
+                            if (version.startsWith("2.0.")) {
+                                // rebuilds the lists, which an edit spoils; see EditedInstanceIT
+                                node.api().get("/v1/ns/upgrade/ops/metrics", Map.of());
+                            }
                             seen.add(0, SmallRegistry.read(node.api(), version.startsWith("3.")));
                             assertThat(seen.get(0).fields())
                                     .containsEntry(SmallRegistry.LAST_WRITTEN, "7.5");
