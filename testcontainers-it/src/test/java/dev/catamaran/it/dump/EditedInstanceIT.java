@@ -32,6 +32,8 @@ class EditedInstanceIT {
     @Test
     void aLiveExportHasThePersistentInstanceThatNacosListsAsEphemeral() throws Exception {
         try (ServerCluster cluster = RealServers.nacos("2.0.4").standalone()) {
+            cluster.start();
+            cluster.awaitUp();
             cluster.awaitUpgraded();
             NacosApi api = cluster.node(0).api();
             // the server's own address stays healthy; a change of health would correct the list
