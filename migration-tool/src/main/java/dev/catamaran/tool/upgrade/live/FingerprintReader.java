@@ -67,7 +67,7 @@ record FingerprintReader(
             probes.put(Fingerprint.ANONYMOUS + "config-write", access(config("absent").removal()));
             // the gate's own canary, because a row that Nacos 1.x wrote shows a time zone's effect
             probes.put(
-                    "new-config-value",
+                    Fingerprint.NEW_CONFIG_VALUE,
                     publishAndRead(new Canary(Canary.Kind.CONFIG, 1, false).name()));
             probes.put("chinese-data-id", publishAndRead("指纹"));
             server.once(config("指纹").removal());

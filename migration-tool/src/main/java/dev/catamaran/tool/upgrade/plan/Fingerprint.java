@@ -27,6 +27,9 @@ public record Fingerprint(Map<String, String> probes) {
 
     public static final String HEALTH_CHECKS = SWITCH + "healthCheckEnabled";
 
+    /** The probe that publishes a config through a node, and reads it back there. */
+    public static final String NEW_CONFIG_VALUE = "new-config-value";
+
     /** What all nodes have in common. A capability that they lack may appear later. */
     public static Fingerprint sharedBy(Collection<Fingerprint> nodes) {
         Map<String, String> shared = new TreeMap<>();
@@ -54,12 +57,23 @@ public record Fingerprint(Map<String, String> probes) {
                             String outcome = now.probes.getOrDefault(probe, "unknown");
                             if (!accepted.contains(probe) && !outcome.equals(before)) {
                                 deviations.add(
-                                        ("%s at %s was \"%s\" before the upgrade and is now"
-                                                        + " \"%s\". If you want that, add --accept"
-                                                        + " %s")
-                                                .formatted(probe, address, before, outcome, probe));
+                                        "%s at %s was \"%s\" before the upgrade and is now \"%s\". %s"
+                                                .formatted(
+                                                        probe,
+                                                        address,
+                                                        before,
+                                                        outcome,
+                                                        remedy(probe)));
                             }
                         });
         return deviations;
+    }
+
+    private static String remedy(String probe) {
+        String accept = "If you want that, add --accept " + probe;
+        // with --accept, such a server would go on serving old configs
+        return probe.equals(NEW_CONFIG_VALUE)
+                ? accept + ", but not if that server logs \"I/O reactor\": restart it instead"
+                : accept;
     }
 }

@@ -49,4 +49,16 @@ class FingerprintTest {
                                         .contains("answered 400", "--accept long-metadata"));
         assertThat(before.deviations("a", now, Set.of("long-metadata"))).hasSize(1);
     }
+
+    @Test
+    void aServerWithOldConfigsIsToBeRestartedIfItsReactorStopped() {
+        Fingerprint before =
+                new Fingerprint(Map.of(Fingerprint.NEW_CONFIG_VALUE, Fingerprint.WORKS));
+        Fingerprint now = new Fingerprint(Map.of(Fingerprint.NEW_CONFIG_VALUE, "old value"));
+
+        assertThat(before.deviations("10.0.0.1:8848", now, Set.of()))
+                .singleElement()
+                .asString()
+                .endsWith("but not if that server logs \"I/O reactor\": restart it instead");
+    }
 }
