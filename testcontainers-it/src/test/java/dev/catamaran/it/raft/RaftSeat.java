@@ -86,7 +86,7 @@ final class RaftSeat {
 
     /**
      * Registers or removes one instance; whether that was acknowledged. The status does not tell: a
-     * real server that passes a failure on answers 200 once the text of it is over 8 KB.
+     * real server that passes a failure on answers 200 once the text of it is over 16 KB.
      */
     boolean change(String method, String service, String ip) {
         Map<String, String> parameters =
