@@ -19,6 +19,12 @@ public record Change(String name, String table, String ddl, Lock lock, long rows
                 rows);
     }
 
+    /** This ALTER, run so that writes wait until it is done. Reads go on. */
+    Change blockingWrites() {
+        String locked = ddl.substring(0, ddl.length() - 1) + ", LOCK=SHARED;";
+        return new Change(name, table, locked, Lock.BLOCKS_WRITES, rows);
+    }
+
     /** What the statement keeps servers from doing. */
     public enum Lock {
         /** Nothing: the table is new. */

@@ -37,6 +37,9 @@ public final class SchemaMigration implements AutoCloseable {
     public interface Listener {
         void starting(Change change);
 
+        /** Concurrent writes ended a table's statement, and this one takes its place. */
+        default void repeating(Change statement) {}
+
         void finished(Change change);
     }
 
@@ -241,8 +244,8 @@ public final class SchemaMigration implements AutoCloseable {
                             .filter(one -> one.table().equals(change.table()))
                             .findFirst();
             if (needed.isPresent()) {
-                try (Statement statement = connection.createStatement()) {
-                    SqlErrors.retryingLockWaits(() -> statement.execute(needed.get().ddl()));
+                try {
+                    alter(needed.get());
                 } catch (SQLException e) {
                     throw SqlErrors.isLockTimeout(e)
                             ? SqlErrors.lockTimeout(database, change.table())
@@ -250,6 +253,19 @@ public final class SchemaMigration implements AutoCloseable {
                 }
             }
             listener.finished(change);
+        }
+
+        private void alter(Change needed) throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                SqlErrors.retryingLockWaits(() -> statement.execute(needed.ddl()));
+            } catch (SQLException e) {
+                if (needed.lock() != Change.Lock.BRIEF || !SqlErrors.isOnlineChangeBroken(e)) {
+                    throw e;
+                }
+                Change blocking = needed.blockingWrites();
+                listener.repeating(blocking);
+                alter(blocking);
+            }
         }
 
         @Override

@@ -15,6 +15,9 @@ final class SqlErrors {
     private static final Set<Integer> READ_ONLY = Set.of(1290, 1792, 1836);
     private static final int LOCK_WAIT_TIMEOUT = 1205;
 
+    /** A duplicate key, named or not, and an overflow of the log of concurrent writes. */
+    private static final Set<Integer> CONCURRENT_WRITES = Set.of(1062, 1859, 1799);
+
     /** While a statement waits for a lock, queries queue behind it; the pause lets them pass. */
     private static final RetryPolicy<Object> LOCK_WAITS =
             RetryPolicy.builder()
@@ -35,6 +38,14 @@ final class SqlErrors {
 
     static boolean isLockTimeout(SQLException e) {
         return e.getErrorCode() == LOCK_WAIT_TIMEOUT;
+    }
+
+    /**
+     * Whether other sessions' writes may have ended an online ALTER. MySQL replays even an insert
+     * that a unique key refused, and Nacos begins every publish with an insert.
+     */
+    static boolean isOnlineChangeBroken(SQLException e) {
+        return CONCURRENT_WRITES.contains(e.getErrorCode());
     }
 
     /** Galera clusters refuse GET_LOCK with a general error code, and name it in the message. */

@@ -17,11 +17,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -399,6 +402,48 @@ abstract class SchemaMigrationContract {
         Files.writeString(file, settings + "wrong");
         assertThatThrownBy(() -> NacosDatabase.ofHome(home, Map.of()))
                 .hasMessageContainingAll("db.url.0", "db.url.1");
+    }
+
+    /** Nacos publishes by an insert, and updates only when the unique key has refused that. */
+    @Tag("full")
+    @Test
+    void rebuildsATableWhileAConfigIsPublishedAgainAndAgain() throws Exception {
+        String insert =
+                "INSERT INTO config_info (data_id, group_id, tenant_id, content,"
+                        + " encrypted_data_key) ";
+        String doubling = insert + "SELECT UUID(), 'G', '', content, '' FROM config_info;";
+        String publish = insert + "VALUES ('edited', 'G', '', REPEAT('x', 1000), '');";
+        TestDatabase database = database("2.1.2", publish + doubling.repeat(10));
+        Schema before = database.nacos().schema();
+        Map<String, String> rows = database.checksums(before);
+        AtomicBoolean publishing = new AtomicBoolean(true);
+        FutureTask<Integer> publisher =
+                new FutureTask<>(
+                        () -> {
+                            int refused = 0;
+                            try (Connection connection = DatabaseServer.connect(database.url());
+                                    Statement statement = connection.createStatement()) {
+                                while (publishing.get()) {
+                                    try {
+                                        statement.execute(publish);
+                                    } catch (SQLIntegrityConstraintViolationException exists) {
+                                        refused++;
+                                    }
+                                }
+                            }
+                            return refused;
+                        });
+        new Thread(publisher).start();
+
+        try {
+            apply(database.nacos(), SILENT);
+        } finally {
+            publishing.set(false);
+        }
+
+        assertThat(publisher.get()).isPositive();
+        assertThat(SchemaPlan.of(database.nacos().schema(), version("2.5.1")).gaps()).isEmpty();
+        assertThat(database.checksums(before)).isEqualTo(rows);
     }
 
     @Test

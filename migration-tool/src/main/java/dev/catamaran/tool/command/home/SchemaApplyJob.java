@@ -136,6 +136,13 @@ record SchemaApplyJob(
             }
 
             @Override
+            public void repeating(Change statement) {
+                watch.says(
+                        "A concurrent write ended that change, so it runs again. "
+                                + SchemaPlanCommand.locking(statement));
+            }
+
+            @Override
             public void finished(Change change) {
                 watch.ended(change.name());
             }
