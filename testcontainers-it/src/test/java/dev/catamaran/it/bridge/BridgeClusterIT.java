@@ -94,7 +94,10 @@ class BridgeClusterIT {
                     eventually("the registration")
                             .ignoreExceptions()
                             .untilAsserted(() -> atNew.registerEphemeral(service, "127.4.0.1", 80));
-                    atOld.registerEphemeral(service, "127.3.0.1", 80);
+                    // servers that have just started can disagree on a service's owner
+                    eventually("the registration at Nacos 1.x")
+                            .ignoreExceptions()
+                            .untilAsserted(() -> atOld.registerEphemeral(service, "127.3.0.1", 80));
                 }
                 bridge.awaitLine("old: 6 copies | new: 6 copies");
                 // by now the other members would take the copies for expired
