@@ -12,9 +12,9 @@ import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.it.server.SuppliedNacos;
 import dev.catamaran.it.server.SuppliedServer;
+import dev.catamaran.tool.schema.NacosDatabase;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +46,11 @@ class AlteredTableIT {
             Map<String, String> settings = nacos.settings();
             try (ServerCluster cluster = ClusterPlan.of(nacos, 1).standalone().prepare();
                     Connection connection =
-                            DriverManager.getConnection(
-                                    settings.get("db.url.0"),
-                                    settings.get("db.user"),
-                                    settings.get("db.password"));
+                            NacosDatabase.of(
+                                            settings.get("db.url.0"),
+                                            settings.get("db.user"),
+                                            settings.get("db.password"))
+                                    .connect();
                     Statement sql = connection.createStatement()) {
                 cluster.start();
                 cluster.awaitUp();
