@@ -34,6 +34,7 @@ class FallenBackIT {
             cluster.start();
             cluster.awaitUp();
             reals.forEach(RealSeat::awaitUpgraded);
+            reals.forEach(RealSeat::awaitOldRaftClosed);
             List<String> written = List.of("127.9.1.0", "127.9.1.1", "127.9.1.2");
             for (int i = 0; i < reals.size(); i++) {
                 reals.get(i).write(written.get(i));
@@ -41,6 +42,8 @@ class FallenBackIT {
             for (RealSeat real : reals) {
                 real.awaitListed(written);
             }
+            // a fall deletes what the 1.x store lacks; FallBackDeletionIT shows that
+            reals.forEach(RealSeat::awaitServiceIn1xStore);
 
             down.node().stop();
             fallen.node().stop();

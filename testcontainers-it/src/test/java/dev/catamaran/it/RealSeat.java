@@ -67,6 +67,26 @@ final class RealSeat {
                 .until(() -> Files.readString(stateFile()).contains("upgraded=true"));
     }
 
+    /**
+     * Until its 1.x store is on JRaft. Before that, a double write can fail for want of a leader.
+     */
+    void awaitOldRaftClosed() {
+        Path log = node.logs().resolve("naming-raft.log");
+        await(node + " closes the old raft")
+                .atMost(SOON)
+                .ignoreExceptions()
+                .until(() -> Files.readString(log).contains("close old raft"));
+    }
+
+    /** Until the double write has put the service of {@link #write} into its 1.x store. */
+    void awaitServiceIn1xStore() {
+        String key = "com.alibaba.nacos.naming.domains.meta.public##DEFAULT_GROUP@@" + SERVICE;
+        Path record = node.home().resolve("data/naming/data/public").resolve(key);
+        await("the service in the 1.x store of " + node)
+                .atMost(SOON)
+                .until(() -> Files.exists(record));
+    }
+
     Path stateFile() {
         return node.home().resolve("data/upgrade.state");
     }
