@@ -1,7 +1,10 @@
 package dev.catamaran.it.upgrade;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +16,8 @@ record ContainerNode(Path folder) implements AutoCloseable {
     static final String IP = "10.244.0.1";
 
     private static final Path SCRIPTS = Path.of("src/test/resources/node").toAbsolutePath();
+    private static final String SNAPSHOTS =
+            "var-lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots";
 
     /** Where the node's programs are looked for. */
     static String searchPath() {
@@ -48,6 +53,30 @@ record ContainerNode(Path folder) implements AutoCloseable {
     Stream<ProcessHandle> processes() throws IOException {
         String pid = Files.readString(folder.resolve("pid")).strip();
         return ProcessHandle.of(Long.parseLong(pid)).stream().flatMap(ProcessHandle::descendants);
+    }
+
+    /** Hard-links the Nacos logs of each Kubernetes container into a subfolder of the target. */
+    void linkPodLogs(Path target) throws IOException {
+        Path snapshots = folder.resolve(SNAPSHOTS);
+        for (Path snapshot : list(snapshots)) {
+            try {
+                for (Path log : list(snapshot.resolve("fs/home/nacos/logs"))) {
+                    Path link = target.resolve(snapshot.getFileName()).resolve(log.getFileName());
+                    if (Files.isRegularFile(log, NOFOLLOW_LINKS) && Files.notExists(link)) {
+                        Files.createDirectories(link.getParent());
+                        Files.createLink(link, log);
+                    }
+                }
+            } catch (NoSuchFileException noLogs) {
+                // a layer of an image, another container, or one that has just been removed
+            }
+        }
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.toList();
+        }
     }
 
     @Override

@@ -110,6 +110,12 @@ final class ContainerRun extends ClusterRun {
         startApplications(addresses, ContainerNode.IP, WRITE_PAUSE);
     }
 
+    /** A pod's logs go with the pod, and a lost write could not be traced without them. */
+    void keepLogsOfReplacedPods() {
+        background.repeat(
+                Duration.ofSeconds(2), () -> node.linkPodLogs(logs().resolve("containers")));
+    }
+
     /** Lets the driver start a member from an image with a wrong token secret. */
     void undoAMemberOf(String image) throws IOException {
         note("fault: a member with a wrong token secret");

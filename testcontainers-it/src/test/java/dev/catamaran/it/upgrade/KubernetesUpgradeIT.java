@@ -156,6 +156,7 @@ class KubernetesUpgradeIT {
                         System.getProperty("java.home"),
                         run.supplies.mysql(),
                         manifests));
+        run.keepLogsOfReplacedPods();
     }
 
     private static void play(String example, String service, ContainerRun.Scenario scenario)
