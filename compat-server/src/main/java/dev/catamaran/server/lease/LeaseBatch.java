@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one member tells another. An empty batch is a heartbeat, by which the sender vouches for all
@@ -41,7 +42,11 @@ public record LeaseBatch(
         digests = List.copyOf(digests);
     }
 
-    /** A lease; the fields are those of {@link Lease}. A negative time lies in the past. */
+    /**
+     * A lease; the fields are those of {@link Lease}. A negative time lies in the past.
+     *
+     * @param omitted see {@link Lease#isOmitted}; null from a member of an earlier release
+     */
     public record Entry(
             InstanceRecord instance,
             String client,
@@ -51,7 +56,8 @@ public record LeaseBatch(
             boolean imported,
             long proofAgeMs,
             long unhealthyInMs,
-            long expiresInMs) {
+            long expiresInMs,
+            @Nullable Boolean omitted) {
         public Entry {
             requireNonNull(instance, "instance is null");
             requireNonNull(client, "client is null");

@@ -225,7 +225,8 @@ final class LeaseExchange {
                 lease.imported,
                 store.now - lease.provedAt,
                 lease.unhealthyAt - store.now,
-                lease.expiresAt - store.now);
+                lease.expiresAt - store.now,
+                lease.isOmitted());
     }
 
     /** A batch that asks a member for its table. */
@@ -374,6 +375,10 @@ final class LeaseExchange {
         if (loading) {
             if (lease.isLive() && lease.imported) {
                 OwnerReports.awaitOwner(lease, store.now);
+            }
+            if (Boolean.TRUE.equals(entry.omitted())) {
+                // Nacos does not repeat the removal, and paused checks would keep the lease
+                lease.omittedAt = store.now;
             }
             if (!lease.isLive() && store.now - lease.expiresAt < LeaseStore.GUARD_MS) {
                 store.guard(lease.slot);

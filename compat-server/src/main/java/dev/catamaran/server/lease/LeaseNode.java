@@ -52,6 +52,9 @@ public final class LeaseNode {
             return CompletableFuture.completedFuture(false);
         }
 
+        /** Reads from Nacos servers what the member that supplied the table had not heard yet. */
+        default void catchUp() {}
+
         /** Whether everything that Nacos servers must hear has been sent. */
         boolean isFlushed();
     }
@@ -140,6 +143,7 @@ public final class LeaseNode {
                         fetched -> {
                             if (fetched) {
                                 loaded("members");
+                                adapters.forEach(Adapter::catchUp);
                             } else if (lastAttempt) {
                                 loadFromNacos();
                             } else {

@@ -179,6 +179,21 @@ class LeaseTableTest {
     }
 
     @Test
+    void aTableIsLoadedFromAReleaseThatMarksNoDoubtedRemovals() {
+        LeaseTable peer = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        peer.register(plain(80));
+        String page =
+                HttpLeaseTransport.JSON.writeValueAsString(
+                        peer.exchange().receive(table.exchange().fetch(0), true));
+        String released = page.replace(",\"omitted\":false", "");
+        assertThat(released).isNotEqualTo(page);
+
+        table.exchange().load(HttpLeaseTransport.JSON.readValue(released, LeaseBatch.Reply.class));
+
+        assertThat(table.holders(KEY)).singleElement().matches(LeaseTable.Held::confirmed);
+    }
+
+    @Test
     void anOverrideOutlastsARepeatedRegistrationButNotANewDeclaration() {
         table.register(instance(KEY, 1, true, Map.of("zone", "a", "old", "x")));
         table.edit(instance(KEY, 5, false, Map.of("zone", "b")));

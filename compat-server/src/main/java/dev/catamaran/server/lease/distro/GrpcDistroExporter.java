@@ -49,6 +49,12 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     /** Longer than it takes all members to notice that a server has come or gone. */
     private static final long DELEGATED_MS = 10_000;
 
+    /**
+     * Expiry is no message, and an owner with paused checks keeps the lease. Nacos drops a client
+     * that nobody verifies after this time.
+     */
+    private static final long DELEGATED_EXPIRY_MS = 180_000;
+
     private final LeaseService leases;
     private final Supplier<Topology> topology;
     private final ServerRpc rpc;
@@ -66,7 +72,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     private volatile boolean withdrawing;
     private long verifyAt;
 
-    private record Delegated(String owner, long endedAt) {}
+    private record Delegated(String owner, long until) {}
 
     /** What a server has of a client: the revision of each part, and the instances in them. */
     private record Copy(List<Long> revisions, List<InstanceKey> keys) {
@@ -117,7 +123,9 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         if (removal.cause() != LeaseState.DROPPED && ClientIds.isBeating(removal.client())) {
             Topology.Server owner = now.owner(ClientIds.address(removal.client()));
             if (!owner.isNacos() && !owner.address().equals(now.self())) {
-                delegated.put(removal, new Delegated(owner.address(), leases.nowMs()));
+                long kept =
+                        removal.cause() == LeaseState.EXPIRED ? DELEGATED_EXPIRY_MS : DELEGATED_MS;
+                delegated.put(removal, new Delegated(owner.address(), leases.nowMs() + kept));
             }
         }
     }
@@ -148,7 +156,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         targets.keySet().retainAll(servers);
         long oldest = leases.nowMs() - MISSED_MS;
         missed.values().removeIf(endedAt -> endedAt < oldest);
-        delegated.values().removeIf(one -> leases.nowMs() - one.endedAt() > DELEGATED_MS);
+        delegated.values().removeIf(one -> leases.nowMs() > one.until());
         if (servers.isEmpty()) {
             return;
         }

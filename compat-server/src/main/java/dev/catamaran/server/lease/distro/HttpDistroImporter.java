@@ -232,6 +232,28 @@ public final class HttpDistroImporter implements LeaseNode.Adapter {
                                 one -> table.reports().loaded(ClientIds.beating(one.key()), one)));
     }
 
+    /**
+     * An owner repeats a change that met this member's closed port only seconds later, and not at
+     * all for a service that it no longer owns by then.
+     */
+    @Override
+    public void catchUp() {
+        Topology before = topology.get().without(topology.get().self());
+        for (String server : before.present(Dialect.HTTP)) {
+            get(server, "/datums", new byte[0])
+                    .thenAccept(
+                            lists ->
+                                    lists.forEach(
+                                            (service, list) -> {
+                                                if (before.owner(service)
+                                                        .address()
+                                                        .equals(server)) {
+                                                    report(server, service, list);
+                                                }
+                                            }));
+        }
+    }
+
     /** Whether a Nacos server has lately acted as the owner of a service that is not its own. */
     boolean isDisputed(ServiceKey service) {
         return disputedUntil.containsKey(service);

@@ -44,6 +44,7 @@ final class SimLeaseMember extends SimServer implements Clockwork {
     final OwnerForwarder forwarder;
     long wallOffsetMs;
     boolean draining;
+    boolean checksEnabled = true;
 
     private final LeaseReplicator replicator;
     private final HttpDistroImporter httpImporter;
@@ -88,7 +89,7 @@ final class SimLeaseMember extends SimServer implements Clockwork {
                         topology,
                         adapters,
                         new LeaseFile(home, replacesNacos),
-                        () -> true,
+                        () -> checksEnabled,
                         thread)
                 .start();
     }
