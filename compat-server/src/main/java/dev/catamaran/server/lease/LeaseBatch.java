@@ -65,6 +65,21 @@ public record LeaseBatch(
             requireNonNull(stamp, "stamp is null");
             requireNonNull(state, "state is null");
         }
+
+        /** The same lease with its expiry that much nearer. */
+        Entry aged(long ms) {
+            return new Entry(
+                    instance,
+                    client,
+                    member,
+                    stamp,
+                    state,
+                    imported,
+                    proofAgeMs,
+                    unhealthyInMs,
+                    expiresInMs - ms,
+                    omitted);
+        }
     }
 
     /** A client's latest heartbeat. */

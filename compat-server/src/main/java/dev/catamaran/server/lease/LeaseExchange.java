@@ -296,9 +296,15 @@ final class LeaseExchange {
         return new Reply(loaded, List.of(), leases, overrides, LeaseBatch.NO_FETCH);
     }
 
-    /** Merges a page of another member's table into that of a starting member. */
-    void load(Reply page) {
-        page.leases().forEach(entry -> merge(entry, true));
+    /**
+     * Merges a page of another member's table into that of a starting member.
+     *
+     * @param roundTripMs how old the page may be; a cold JVM takes seconds to read it
+     */
+    void load(Reply page, long roundTripMs) {
+        for (Entry entry : page.leases()) {
+            merge(Boolean.TRUE.equals(entry.omitted()) ? entry.aged(roundTripMs) : entry, true);
+        }
         page.overrides().forEach(this::merge);
     }
 
@@ -353,6 +359,8 @@ final class LeaseExchange {
 
     private Lease replace(Entry entry, boolean loading) {
         boolean restamp = isRestamp(entry);
+        // a batch can overtake the table that a starting member has asked for
+        boolean unknown = store.find(entry.instance().key(), entry.client()) == null;
         Lease lease = store.put(entry.client(), entry.instance(), entry.state());
         lease.member = entry.member().intern();
         lease.stamp = new Stamp(entry.stamp().time(), entry.stamp().member().intern());
@@ -372,13 +380,13 @@ final class LeaseExchange {
             // Nacos 1.x listed the proxied instance before this member heard of the connection
             store.end(echo, LeaseState.DROPPED);
         }
+        if ((loading || unknown) && Boolean.TRUE.equals(entry.omitted())) {
+            // Nacos does not repeat the removal, and paused checks would keep the lease
+            lease.omittedAt = store.now;
+        }
         if (loading) {
             if (lease.isLive() && lease.imported) {
                 OwnerReports.awaitOwner(lease, store.now);
-            }
-            if (Boolean.TRUE.equals(entry.omitted())) {
-                // Nacos does not repeat the removal, and paused checks would keep the lease
-                lease.omittedAt = store.now;
             }
             if (!lease.isLive() && store.now - lease.expiresAt < LeaseStore.GUARD_MS) {
                 store.guard(lease.slot);

@@ -196,10 +196,12 @@ public final class LeaseReplicator {
 
     /** Merges a member's whole table into this one; the result says whether it was complete. */
     CompletableFuture<Boolean> fetch(String address, int fromBucket) {
+        long askedAt = leases.nowMs();
         return call(address, leases.call(table -> table.exchange().fetch(fromBucket)))
                 .thenCompose(
                         page -> {
-                            leases.run(table -> table.exchange().load(page));
+                            long roundTripMs = leases.nowMs() - askedAt;
+                            leases.run(table -> table.exchange().load(page, roundTripMs));
                             return page.nextFetch() > fromBucket
                                     ? fetch(address, page.nextFetch())
                                     : CompletableFuture.completedFuture(page.loaded());

@@ -179,6 +179,26 @@ class LeaseTableTest {
     }
 
     @Test
+    void aSlowLoadDoesNotProlongADoubtedRemoval() {
+        checksEnabled = false;
+        nacosOwns = true;
+        LeaseTable peer = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        peer.advance(0, 0);
+        peer.reports().service(NACOS, ORDERS, List.of(plain(80)), true);
+        peer.advance(1_000, 1_000);
+        peer.reports().service(NACOS, ORDERS, List.of(), true);
+        LeaseBatch.Reply page = peer.exchange().receive(table.exchange().fetch(0), true);
+        pass(4_000);
+
+        table.exchange().load(page, 4_000);
+
+        pass(10_000);
+        assertThat(state()).isEqualTo("healthy");
+        pass(1_000);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
     void aTableIsLoadedFromAReleaseThatMarksNoDoubtedRemovals() {
         LeaseTable peer = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
         peer.register(plain(80));
@@ -188,7 +208,8 @@ class LeaseTableTest {
         String released = page.replace(",\"omitted\":false", "");
         assertThat(released).isNotEqualTo(page);
 
-        table.exchange().load(HttpLeaseTransport.JSON.readValue(released, LeaseBatch.Reply.class));
+        table.exchange()
+                .load(HttpLeaseTransport.JSON.readValue(released, LeaseBatch.Reply.class), 0);
 
         assertThat(table.holders(KEY)).singleElement().matches(LeaseTable.Held::confirmed);
     }
@@ -337,7 +358,7 @@ class LeaseTableTest {
         table.reports().service(NACOS, ORDERS, List.of(plain(80)), true);
         holder.withdraw("c", KEY);
 
-        table.exchange().load(holder.exchange().receive(table.exchange().fetch(0), true));
+        table.exchange().load(holder.exchange().receive(table.exchange().fetch(0), true), 0);
 
         assertThat(state()).isEqualTo("gone");
     }

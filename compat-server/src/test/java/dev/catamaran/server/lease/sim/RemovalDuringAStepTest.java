@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances that end just as a member starts or stops, while the driver pauses expiry checks. */
@@ -21,11 +22,13 @@ class RemovalDuringAStepTest {
 
     /**
      * After 2.1 s Nacos has sent the removal to a closed port, and the other member has just heard
-     * it. After 15 s that member has nearly stopped doubting it.
+     * it. After 15 s that member has nearly stopped doubting it. A slow load must not prolong the
+     * doubt.
      */
     @ParameterizedTest
-    @ValueSource(longs = {2_100, 8_000, 15_000})
-    void aStartingMemberFollowsAnEarlierDeregistrationAtNacos1(long startsAfterMs) {
+    @CsvSource({"2100, 0", "8000, 0", "15000, 0", "2100, 4000", "8000, 4000"})
+    void aStartingMemberFollowsAnEarlierDeregistrationAtNacos1(
+            long startsAfterMs, long loadDelayMs) {
         Nacos1Model nacos = new Nacos1Model(world, SimWorld.SEATS.get(0));
         startMember(1).checksEnabled = false;
         Nacos1Model replaced = new Nacos1Model(world, SimWorld.SEATS.get(2));
@@ -39,6 +42,7 @@ class RemovalDuringAStepTest {
         world.run(startsAfterMs);
         SimLeaseMember started = startMember(2);
         started.checksEnabled = false;
+        started.loadDelayMs = loadDelayMs;
         world.run(19_000 - startsAfterMs);
 
         assertThat(listed(started, leaving)).isEmpty();

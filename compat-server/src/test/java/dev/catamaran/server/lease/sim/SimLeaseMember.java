@@ -46,6 +46,9 @@ final class SimLeaseMember extends SimServer implements Clockwork {
     boolean draining;
     boolean checksEnabled = true;
 
+    /** How long it takes to read another member's table, as on a cold JVM. */
+    long loadDelayMs;
+
     private final LeaseReplicator replicator;
     private final HttpDistroImporter httpImporter;
     private final HttpDistroExporter httpExporter;
@@ -118,12 +121,22 @@ final class SimLeaseMember extends SimServer implements Clockwork {
                                                 member.replicator.receive(sent))
                                         : CompletableFuture.failedFuture(
                                                 new ConnectException("no such route")))
+                .thenCompose(reply -> read(batch, reply))
                 .exceptionallyCompose(
                         failure ->
                                 CompletableFuture.failedFuture(
                                         MemberClient.isPortClosed(failure)
                                                 ? new LeaseTransport.AbsentException(to)
                                                 : failure));
+    }
+
+    private CompletableFuture<LeaseBatch.Reply> read(LeaseBatch batch, LeaseBatch.Reply reply) {
+        if (loadDelayMs == 0 || batch.fetchFrom() == LeaseBatch.NO_FETCH) {
+            return CompletableFuture.completedFuture(reply);
+        }
+        CompletableFuture<LeaseBatch.Reply> read = new CompletableFuture<>();
+        later(loadDelayMs, () -> read.complete(reply));
+        return read;
     }
 
     @Override
