@@ -214,7 +214,7 @@ final class Applications implements AutoCloseable {
         if (ending == Ending.HOST_LOST) {
             application.relay().fallSilent();
         } else {
-            application.relay().close();
+            application.relay().crash();
         }
         Ending how = ending;
         Span when = new Span(from, recorder.now());
@@ -225,6 +225,9 @@ final class Applications implements AutoCloseable {
                     // closed amid its first attempts to reconnect, a 2.x client prints stack traces
                     recorder.idle(Duration.ofSeconds(2));
                     client.close();
+                    if (how != Ending.HOST_LOST) {
+                        application.relay().close();
+                    }
                 });
     }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Carries one client's connections to the servers, so that its death has an exact time: a client
- * takes seconds to shut down. Closing the relay is a crash; falling silent leaves the connections
- * open, as when the client's machine loses power.
+ * takes seconds to shut down. A crash closes the connections; falling silent leaves them open, as
+ * when the client's machine loses power.
  */
 final class Relay implements Closeable {
 
@@ -22,8 +22,10 @@ final class Relay implements Closeable {
     private static final int BIND_TRIES = 50;
 
     private final List<String> addresses = new ArrayList<>();
+    private final Queue<Closeable> listeners = new ConcurrentLinkedQueue<>();
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private volatile boolean silent;
+    private volatile boolean crashed;
 
     /** The client connects to the ports that it is given, and to those {@code portOffset} above. */
     Relay(List<String> servers, int portOffset) throws IOException {
@@ -54,7 +56,7 @@ final class Relay implements Closeable {
 
     private ServerSocket listen(int port, int target) throws IOException {
         ServerSocket listener = new ServerSocket(port, 0, LOOPBACK);
-        sockets.add(listener);
+        listeners.add(listener);
         inThread(() -> accept(listener, target));
         return listener;
     }
@@ -68,9 +70,25 @@ final class Relay implements Closeable {
         silent = true;
     }
 
+    /**
+     * Closes every connection, later ones too. The ports stay bound until {@link #close}: another
+     * relay could take them, and carry the last heartbeats of the client that is shutting down.
+     */
+    void crash() throws IOException {
+        crashed = true;
+        silent = true;
+        for (Closeable socket : sockets) {
+            socket.close();
+        }
+    }
+
     private void accept(ServerSocket listener, int target) throws IOException {
-        while (!silent) {
+        while (!silent || crashed) {
             Socket client = listener.accept();
+            if (crashed) {
+                client.close();
+                continue;
+            }
             sockets.add(client);
             try {
                 Socket server = new Socket(LOOPBACK, target);
@@ -115,9 +133,9 @@ final class Relay implements Closeable {
 
     @Override
     public void close() throws IOException {
-        silent = true;
-        for (Closeable socket : sockets) {
-            socket.close();
+        crash();
+        for (Closeable listener : listeners) {
+            listener.close();
         }
     }
 }
