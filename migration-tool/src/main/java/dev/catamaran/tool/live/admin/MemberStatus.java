@@ -2,7 +2,9 @@ package dev.catamaran.tool.live.admin;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of {@code GET /catamaran/v1/status} that the tool uses. */
@@ -13,6 +15,8 @@ public record MemberStatus(
         @Nullable Long epoch,
         @Nullable String primary,
         boolean ready,
+        @Nullable String knowledge,
+        @Nullable String reading,
         boolean held,
         String holdReason,
         @Nullable String outOfService,
@@ -27,6 +31,9 @@ public record MemberStatus(
         @Nullable WayBack wayBack,
         @Nullable RecordProblems recordProblems) {
 
+    /** The values of {@code knowledge} with which a member takes no write. */
+    private static final Set<String> PHASE_UNCONFIRMED = Set.of("UNHEARD", "UNCONFIRMED", "LOST");
+
     /** A server of the member list; {@code kind} is {@code REAL} for Nacos. */
     public record Server(
             String address,
@@ -35,11 +42,11 @@ public record MemberStatus(
             @Nullable String version,
             @Nullable String phase) {}
 
-    /** The counts of one store. */
-    public record Store(long services, long instances) {}
+    /** The state and the counts of one store. */
+    public record Store(boolean ready, @Nullable String detail, long services, long instances) {}
 
     /** The ephemeral registrations. */
-    public record Leases(long count) {}
+    public record Leases(long count, @Nullable Boolean loaded) {}
 
     /** The figures are null while the member that runs the mirror does not answer. */
     public record Mirror(
@@ -62,13 +69,32 @@ public record MemberStatus(
     public List<String> faults() {
         List<String> faults = new ArrayList<>();
         if (!ready) {
-            faults.add("the member is not ready");
+            faults.add("the member is not ready: " + whyNotReady());
         }
         add(faults, "out of service", outOfService);
         add(faults, "the last move is not saved", notSaved);
         add(faults, "stopped", broken);
         add(faults, "the member list is not taken", listNotTaken);
         return faults;
+    }
+
+    private String whyNotReady() {
+        if (knowledge != null && PHASE_UNCONFIRMED.contains(knowledge)) {
+            return "no majority of members has confirmed the phase";
+        }
+        if (reading != null) {
+            String name = reading.toLowerCase(Locale.ROOT);
+            Store store = stacks.get(name);
+            if (store != null && !store.ready()) {
+                String why = "its " + name + " store has no leader or has not caught up";
+                return store.detail() == null || store.detail().isEmpty()
+                        ? why
+                        : why + " (" + store.detail() + ")";
+            }
+        }
+        return Boolean.FALSE.equals(leases.loaded())
+                ? "it is loading the ephemeral instances"
+                : "see its log";
     }
 
     /** Its faults, and what it sees wrong in the cluster. */
