@@ -59,11 +59,6 @@ public interface Platform {
         return Duration.ZERO;
     }
 
-    /** Whether a server may return on an empty home, as in a pod without a claim. */
-    default boolean mayLoseHomes() {
-        return false;
-    }
-
     /** What the platform leaves on the nodes, for the report. */
     default List<String> leftBehind(boolean upgraded) {
         return List.of();

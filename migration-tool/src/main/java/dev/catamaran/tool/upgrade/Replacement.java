@@ -93,12 +93,15 @@ record Replacement(
                 observer.awaitState(
                         "every node to be ready",
                         now -> now.node(node).runs(from) ? obstacles(now) : List.of());
+        // a snapshot needs a write, which a cluster without a majority would refuse for good
+        if (to == Software.CATAMARAN
+                && !cluster.node(node).runs(to)
+                && cluster.unreadyBesides(node).isEmpty()) {
+            shortenRaftLogs(cluster, node);
+        }
         if (cluster.node(node).runs(from)) {
             job.forgetCommands(node);
             job.clearMark(JobProgress.ANSWERED);
-            if (from == Software.NACOS_1 && job.mayLoseHomes()) {
-                prepareForLostHomes(cluster, node);
-            }
             for (CommandName early : step.beforeStop()) {
                 job.once(early, node);
             }
@@ -186,8 +189,12 @@ record Replacement(
                         .isEmpty();
     }
 
-    /** Makes every Nacos 1.4 server able to fill a member that returns on an empty home. */
-    private void prepareForLostHomes(ClusterState cluster, String leaving)
+    /**
+     * Makes every Nacos 1.4 server send a new member a snapshot instead of its whole log. A leader
+     * sends a log all at once, so a long one times out, and can stall the member or exhaust the
+     * leader's heap. A member that returns on an empty home needs the snapshot too.
+     */
+    private void shortenRaftLogs(ClusterState cluster, String leaving)
             throws StepFailedException, InterruptedException {
         for (String server : cluster.runningBesides(Software.NACOS_1, leaving)) {
             if (!cluster.node(server).version().startsWith("1.3.")) {
@@ -197,8 +204,8 @@ record Replacement(
     }
 
     /**
-     * A member on an empty home needs a snapshot. A Nacos leader sends one only in place of log
-     * entries that it has dropped, which are those before its last snapshot but one.
+     * A Nacos leader sends a snapshot only in place of log entries that it has dropped, which are
+     * those before its last snapshot but one.
      */
     private void takeSnapshots(String who, Supplier<Optional<String>> lookup)
             throws StepFailedException, InterruptedException {

@@ -46,10 +46,6 @@ final class RunningJob {
         return store.baseline().writeGap().plus(platform.extraWriteGap());
     }
 
-    boolean mayLoseHomes() {
-        return platform.mayLoseHomes();
-    }
-
     void update(UnaryOperator<JobProgress> change) throws IOException {
         JobProgress changed = change.apply(progress);
         store.save(changed);

@@ -106,8 +106,6 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     boolean schemaApplied;
     boolean mayStopAll;
     int changes;
-    int snapshots;
-    boolean mayLoseHomes;
     boolean configGoesToCompanion;
 
     /** Only members tell the companion of changes, so it misses those before the first. */
@@ -452,14 +450,8 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
 
     @Override
     public void requestSnapshot(String nacos) throws IOException {
-        forbid(reach(nacos) != leader && !mayLoseHomes, "a follower was asked for a snapshot");
+        forbid(reach(nacos).version.startsWith("1.3."), "Nacos 1.3 was asked for a snapshot");
         reach(nacos).snapshots++;
-        snapshots++;
-    }
-
-    @Override
-    public boolean mayLoseHomes() {
-        return mayLoseHomes;
     }
 
     @Override

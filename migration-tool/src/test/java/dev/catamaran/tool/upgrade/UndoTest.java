@@ -325,21 +325,22 @@ class UndoTest {
     @Test
     void aMemberWithoutRecordsIsStartedAgainAfterTwoSnapshots() {
         cluster.mayStopAll = true;
+        List<Integer> snapshotsOfLeader = new ArrayList<>();
         cluster.hook =
                 what -> {
-                    if (what.startsWith("after start-catamaran")) {
+                    if (what.startsWith("after start-catamaran") && snapshotsOfLeader.size() < 2) {
                         cluster.machine(what.substring(what.lastIndexOf(' ') + 1)).awaitsSnapshot =
-                                cluster.snapshots < 2;
+                                snapshotsOfLeader.isEmpty();
+                        snapshotsOfLeader.add(cluster.leader.snapshots);
                     }
                 };
 
         run.assertEndsOn(Software.NACOS_2, run.upgrade(), "snapshot");
-        assertThat(cluster.snapshots).isEqualTo(2);
+        assertThat(snapshotsOfLeader).containsExactly(2, 4);
     }
 
     @Test
-    void whereHomesMayBeLostEveryRemainingNacosCanFillAnEmptyMember() {
-        cluster.mayLoseHomes = true;
+    void everyRemainingNacosShortensItsLogBeforeAMemberStarts() {
         List<Integer> snapshotsOfNacosServers = new ArrayList<>();
         cluster.hook =
                 what -> {
@@ -350,8 +351,26 @@ class UndoTest {
                     }
                 };
 
-        run.assertEndsOn(Software.NACOS_2, run.upgrade(), "lost homes");
-        assertThat(snapshotsOfNacosServers).hasSize(3).allMatch(taken -> taken >= 2);
+        run.assertEndsOn(Software.NACOS_2, run.upgrade(), "short logs");
+        assertThat(snapshotsOfNacosServers).containsExactly(2, 2, 4);
+    }
+
+    @Test
+    void theLogsAreShortenedAgainWhenAMemberStartsInALaterRun() {
+        cluster.failing.add("backup-home");
+        run.undoesHarm = false;
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.FAILED);
+        cluster.failing.clear();
+        List<Integer> snapshotsOfLeader = new ArrayList<>();
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-catamaran")) {
+                        snapshotsOfLeader.add(cluster.leader.snapshots);
+                    }
+                };
+
+        run.assertEndsOn(Software.NACOS_2, run.upgrade(), "resumed");
+        assertThat(snapshotsOfLeader).startsWith(4);
     }
 
     @Test

@@ -116,7 +116,7 @@ class LateReplyIT {
         return get(server, SWITCHES).required("defaultPushCacheMillis").asLong();
     }
 
-    private static ServerNode leader(List<ServerNode> servers) throws IOException {
+    static ServerNode leader(List<ServerNode> servers) throws IOException {
         String raftAddress =
                 get(servers.get(0), "/v1/core/cluster/self")
                         .requiredAt(

@@ -378,15 +378,6 @@ public final class KubernetesPlatform implements Platform {
     }
 
     @Override
-    public boolean mayLoseHomes() {
-        try {
-            return !parts().workload().keepsData();
-        } catch (IOException unknown) {
-            return true;
-        }
-    }
-
-    @Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
         String name = new ObjectNames(target.statefulSet()).upgrade();

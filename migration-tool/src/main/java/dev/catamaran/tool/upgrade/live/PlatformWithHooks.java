@@ -49,11 +49,6 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     }
 
     @Override
-    public boolean mayLoseHomes() {
-        return platform.mayLoseHomes();
-    }
-
-    @Override
     public List<String> leftBehind(boolean upgraded) {
         return platform.leftBehind(upgraded);
     }
