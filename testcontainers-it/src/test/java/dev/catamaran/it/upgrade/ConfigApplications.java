@@ -227,7 +227,9 @@ final class ConfigApplications implements AutoCloseable {
                 () -> {
                     if (publishing) {
                         int number = turn.incrementAndGet();
-                        Config config = configs.get(number % configs.size());
+                        // A 1.x client may begin a long poll before it has all its listeners.
+                        // A change of the config that it listened to first ends that poll.
+                        Config config = configs.get((number - 1) % configs.size());
                         Span call = recorder.timed(() -> publisher.publish(config, number));
                         publishes.add(new Publish(name, config, number, call));
                     }
