@@ -42,8 +42,13 @@ final class WholeRequestEndpoint extends NioEndpoint {
         if (isFull()) {
             evict();
         }
+        if (isFull()) {
+            // Tomcat closes only the sockets that it has already wrapped
+            destroySocket(socket);
+            return false;
+        }
         accepted = socket;
-        return !isFull() && super.setSocketOptions(socket);
+        return super.setSocketOptions(socket);
     }
 
     @Override
@@ -69,10 +74,12 @@ final class WholeRequestEndpoint extends NioEndpoint {
         }
         List<Idle> most =
                 bySource.values().stream().max(Comparator.comparing(List::size)).orElse(List.of());
-        most.stream()
-                .sorted(Comparator.comparing(Idle::sinceMs))
-                .limit(Math.min(EVICTED, most.size() / 8 + 1))
-                .forEach(idle -> closeIfIdle(idle.connection()));
+        int wanted = Math.min(EVICTED, most.size() / 8 + 1);
+        for (Idle idle : most.stream().sorted(Comparator.comparing(Idle::sinceMs)).toList()) {
+            if (closeIfIdle(idle.connection()) && --wanted == 0) {
+                return;
+            }
+        }
     }
 
     private static boolean isIdle(SocketWrapperBase<NioChannel> connection) {
@@ -81,15 +88,19 @@ final class WholeRequestEndpoint extends NioEndpoint {
                 && !channel.isParked();
     }
 
-    private static void closeIfIdle(SocketWrapperBase<NioChannel> connection) {
-        if (connection.getLock().tryLock()) {
-            try {
-                if (isIdle(connection)) {
-                    connection.close();
-                }
-            } finally {
-                connection.getLock().unlock();
+    /** A connection that a thread is serving has no current processor; only its lock shows it. */
+    private static boolean closeIfIdle(SocketWrapperBase<NioChannel> connection) {
+        if (!connection.getLock().tryLock()) {
+            return false;
+        }
+        try {
+            boolean idle = isIdle(connection);
+            if (idle) {
+                connection.close();
             }
+            return idle;
+        } finally {
+            connection.getLock().unlock();
         }
     }
 }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -47,6 +48,7 @@ class WholeRequestProtocolTest {
     private final BlockingQueue<CallerConnection> parked = new LinkedBlockingQueue<>();
     private final BlockingQueue<AsyncContext> held = new LinkedBlockingQueue<>();
     private final AtomicInteger closedWhileParked = new AtomicInteger();
+    private final Semaphore workDone = new Semaphore(0);
     private CallerLimits limits;
     private WebServer server;
 
@@ -65,6 +67,8 @@ class WholeRequestProtocolTest {
                 }
             } else if (request.getRequestURI().equals("/hold")) {
                 held.add(request.startAsync());
+            } else if (request.getRequestURI().equals("/work")) {
+                workDone.acquireUninterruptibly();
             } else {
                 byte[] body =
                         request.getRequestURI().equals("/large")
@@ -116,6 +120,12 @@ class WholeRequestProtocolTest {
 
     private static void until(Callable<Boolean> condition) {
         await().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofSeconds(60)).until(condition);
+    }
+
+    /** Tomcat cannot tell which of two connections of one millisecond is the older. */
+    private static void awaitNextMillisecond() {
+        long now = System.currentTimeMillis();
+        until(() -> System.currentTimeMillis() > now);
     }
 
     private Socket send(String lines) throws IOException {
@@ -278,6 +288,9 @@ class WholeRequestProtocolTest {
         }
         assertThat(answer(send("POST /park HTTP/1.1|Host: a||"))).isEqualTo("503 ");
         Socket idle = send("");
+        // Tomcat accepts in order, so the answer to a later connection shows that it has this one
+        assertThat(answer(send(PLAIN))).isEqualTo("200 1");
+        awaitNextMillisecond();
         for (int i = 0; i < 10; i++) {
             send("");
         }
@@ -287,6 +300,40 @@ class WholeRequestProtocolTest {
         assertThat(closedWhileParked).hasValue(0);
         polls.get(0).close();
         until(() -> closedWhileParked.get() == 1);
+    }
+
+    @Test
+    void anIdleConnectionMakesRoomThoughAnOlderOneIsBeingServed() throws Exception {
+        // full with two connections
+        start(300 << 20, 1, NEVER);
+        Socket served = send("GET /work HTTP/1.1|Host: a||");
+        until(workDone::hasQueuedThreads);
+        awaitNextMillisecond();
+        Socket idle = send("");
+
+        Socket latest = send(PLAIN);
+
+        try {
+            assertThat(answer(idle)).isEqualTo("closed");
+        } finally {
+            workDone.release();
+        }
+        assertThat(answer(served)).isEqualTo("200 ");
+        assertThat(answer(latest)).isEqualTo("200 1");
+    }
+
+    @Test
+    void aConnectionThatFindsNoRoomIsClosed() throws Exception {
+        // full with one poll, which counts as two sockets
+        start(300 << 20, 1, NEVER);
+        Socket poll = send("POST /park HTTP/1.1|Host: a||");
+        CallerConnection connection = next(parked);
+
+        assertThat(answer(send(PLAIN))).isEqualTo("closed");
+
+        connection.answer(200, List.of(), new byte[0]);
+        assertThat(answer(poll)).isEqualTo("200 ");
+        assertThat(answer(send(PLAIN))).isEqualTo("200 1");
     }
 
     @Test
