@@ -46,7 +46,7 @@ class DoctorIT {
         try (ServerCluster one = RealServers.nacos("2.0.4").standalone()) {
             ServerNode server = one.node(0);
             server.start();
-            server.awaitUp(UP);
+            one.awaitUp();
 
             assertThat(Distribution.here().output("doctor", "--members", server.address()))
                     .contains(server.address())
@@ -167,7 +167,7 @@ class DoctorIT {
         try (ServerCluster one = RealServers.nacos("2.2.3").standalone()) {
             ServerNode server = one.node(0);
             server.start();
-            server.awaitUp(UP);
+            one.awaitUp();
             try (NacosClient client = NacosClient.connect("2.5.2", one.addresses(), folder)) {
                 client.registerEphemeral("orders", "127.7.0.1", 80);
 
@@ -185,7 +185,7 @@ class DoctorIT {
                 Balancer balancer = new Balancer()) {
             ServerNode server = one.node(0);
             server.start();
-            server.awaitUp(UP);
+            one.awaitUp();
             String before = Addresses.free(1).get(0);
             int port = port(before);
             balancer.pass(port, port(server.address()));

@@ -54,6 +54,9 @@ class StandaloneStartIT {
             assertThat(server.logs().resolve("alipay-jraft.log"))
                     .content()
                     .contains("NullPointerException", "NacosStateMachine.onLeaderStart");
+
+            cluster.awaitUp();
+            assertThat(reportsEveryGroupInTime(server)).as("after the harness's restart").isTrue();
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.catamaran.it.server;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +91,15 @@ final class NacosReadiness {
                             });
         }
         return unled;
+    }
+
+    /** Whether a single server lacks a group because the handler of its election threw. */
+    static boolean missedItsElection(ServerNode server) throws IOException {
+        Path log = server.logs().resolve("alipay-jraft.log");
+        return Files.isReadable(log)
+                && Files.readString(log, StandardCharsets.ISO_8859_1)
+                        .contains("NacosStateMachine.onLeaderStart(")
+                && !unledGroups(List.of(server.api())).isEmpty();
     }
 
     /** Leader of each group as the server sees it, empty where it sees none. */

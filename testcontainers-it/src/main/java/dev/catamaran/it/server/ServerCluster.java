@@ -20,6 +20,8 @@ public final class ServerCluster implements AutoCloseable {
     /** Three at once took 50 s on two busy cores, and minutes on overloaded ones. */
     private static final Duration UP_LIMIT = Duration.ofMinutes(10);
 
+    private static final int MAX_RESTARTS = 3;
+
     private static final String UPGRADE = "/v1/ns/upgrade/ops/metrics";
 
     private final Workspace workspace;
@@ -93,7 +95,7 @@ public final class ServerCluster implements AutoCloseable {
      * Waits until all serve and all groups are led. A real server that ends while it starts is
      * started once more, as an operator would do it: one of three that start together ends now and
      * then by itself (2.1.2: a read index asked too early; 2.3 and later: its database opens too
-     * slowly on a busy machine).
+     * slowly on a busy machine). A single server that has missed its own election is restarted.
      *
      * @throws IOException if one ended or took too long; the message has the ends of its logs
      */
@@ -118,6 +120,18 @@ public final class ServerCluster implements AutoCloseable {
                         .toList();
         if (real.size() > 1) {
             awaitGroups(real);
+        } else if (nodes.size() == 1 && real.size() == 1) {
+            restartAfterMissedElection(nodes.get(0));
+        }
+    }
+
+    /** The tool refuses such a server, and advises a restart. StandaloneStartIT shows the fault. */
+    private static void restartAfterMissedElection(ServerNode node) throws IOException {
+        for (int i = 0; i < MAX_RESTARTS && NacosReadiness.missedItsElection(node); i++) {
+            System.err.println("STARTED ONCE MORE: " + node + " missed its own election");
+            node.stop();
+            node.start();
+            node.awaitUp(UP_LIMIT);
         }
     }
 

@@ -23,7 +23,6 @@ import dev.catamaran.tool.migrate.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +42,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("full")
 class RescueIT {
 
-    private static final Duration UP = Duration.ofMinutes(3);
     private static final Path GOLDEN =
             Path.of("..", "migration-tool", "src", "test", "resources", "golden");
 
@@ -55,7 +53,7 @@ class RescueIT {
         try (ServerCluster one = RealServers.nacos(to).standalone()) {
             ServerNode server = one.node(0);
             server.start();
-            server.awaitUp(UP);
+            one.awaitUp();
 
             MigrationReport first = migrate(GOLDEN.resolve(from), server);
             assertThat(first.verdict())
