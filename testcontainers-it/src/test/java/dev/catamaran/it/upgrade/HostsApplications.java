@@ -157,6 +157,8 @@ final class HostsApplications {
         listener.listen(CONFIG, value -> delivered.set(Long.parseLong(value.orElse("0"))));
         // The servers may still be cold or electing a leader, which is not what a run measures.
         untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
+        // An update runs other code than that insert, and the first one can take seconds too.
+        untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
         for (NacosClient writer : writers) {
             untilAcknowledged(() -> writer.register("first-write", "127.20.0.1", PORT, Map.of()));
         }
