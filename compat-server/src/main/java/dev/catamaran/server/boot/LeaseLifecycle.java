@@ -36,6 +36,7 @@ final class LeaseLifecycle implements SmartLifecycle {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        node.stopTimers();
         running = false;
     }
 

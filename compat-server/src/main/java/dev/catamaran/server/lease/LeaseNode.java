@@ -40,6 +40,7 @@ public final class LeaseNode {
     private volatile long flushedAt = Lease.NEVER;
     private volatile long warmAt;
     private volatile boolean loadWanted;
+    private volatile boolean timersStopped;
     private boolean saveFails;
 
     /** Exchanges ephemeral instances with Nacos servers. */
@@ -91,6 +92,14 @@ public final class LeaseNode {
                 Steady.work("lease-tick", this::tick), 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
+    /**
+     * Stops timing out leases, before the ports close. No heartbeat arrives after that, so a slow
+     * shutdown would push live instances to their consumers as unhealthy.
+     */
+    public void stopTimers() {
+        timersStopped = true;
+    }
+
     private void changed(LeaseChanges changes) {
         if (changes.overrides()) {
             overridesChanged.set(true);
@@ -127,7 +136,9 @@ public final class LeaseNode {
                         silent,
                         key -> now.nacosOwner(key).isPresent(),
                         topology.serverConnections());
-        leases.run(table -> table.sweep(conditions));
+        if (!timersStopped) {
+            leases.run(table -> table.sweep(conditions));
+        }
         replicator.flush();
         if (leases.isLoaded()) {
             adapters.forEach(Adapter::tick);

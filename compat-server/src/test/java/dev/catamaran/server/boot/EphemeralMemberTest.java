@@ -201,6 +201,28 @@ class EphemeralMemberTest {
                 .doesNotContain("MadeUp");
     }
 
+    /** Consumers keep the last list that was pushed for as long as no server answers. */
+    @Test
+    void aStoppingMemberTimesOutNoInstance(@TempDir Path own) throws Exception {
+        String instance =
+                INSTANCE
+                        + "?serviceName=last&ip=127.0.0.9&port=80&metadata="
+                        + "preserved.heart.beat.timeout=500,preserved.ip.delete.timeout=1000";
+        String healthy = INSTANCE + "/list?serviceName=last&healthyOnly=true";
+        try (LiveMember stopping = LiveMember.start(own, Map.of())) {
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> stopping.bean(Readiness.class).ready());
+
+            stopping.bean(LeaseLifecycle.class).stop();
+            assertThat(stopping.send("POST", instance, "")).isEqualTo("200 ok");
+
+            await().during(Duration.ofSeconds(2))
+                    .atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> assertThat(stopping.get(healthy).path("hosts")).hasSize(1));
+        }
+    }
+
     @Test
     void afterAColdStartWaitsForClientsAndKeepsAnInstanceOffline(@TempDir Path own)
             throws Exception {
