@@ -257,6 +257,12 @@ final class Watcher implements Observer.Alarm {
         Duration length = Duration.ofMillis(now - outageSinceMs.getAsLong());
         noteGap(Reading.Write.EPHEMERAL.title(), length);
         noteGap(Reading.Write.PERSISTENT.title(), length);
+        // a starting Nacos server takes configs before it lists instances
+        if (observer.file().hasConfigs()
+                && reading.nodes().stream()
+                        .allMatch(node -> node.answer() == Reading.Answer.ABSENT)) {
+            noteGap(Reading.Write.CONFIG.title(), length);
+        }
     }
 
     private void noteGap(String writes, Duration length) {

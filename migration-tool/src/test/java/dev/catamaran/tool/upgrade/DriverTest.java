@@ -184,7 +184,8 @@ class DriverTest {
                 .singleElement()
                 .extracting(JobProgress.StepResult::summary)
                 .asString()
-                .contains("persistent writes waited or failed for about");
+                .contains("persistent writes waited or failed for about")
+                .contains("config publishes waited or failed for about");
     }
 
     @Test
