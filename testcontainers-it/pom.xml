@@ -129,6 +129,8 @@
               </includes>
               <excludedGroups>alone,${it.excluded}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
+              <!-- upgrade.ShortDriverIT outlasts all the others together, so it starts first -->
+              <runOrder>reversealphabetical</runOrder>
               <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
               <systemPropertyVariables>
                 <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>
