@@ -66,8 +66,16 @@ public record LeaseBatch(
             requireNonNull(state, "state is null");
         }
 
-        /** The same lease with its expiry that much nearer. */
+        /**
+         * The same lease after that time in transit. A healthy instance loses none of its time as
+         * healthy, because the receiver has missed its heartbeats meanwhile.
+         */
         Entry aged(long ms) {
+            boolean removed = Boolean.TRUE.equals(omitted);
+            if (!removed && !(state == LeaseState.ACTIVE && ClientIds.isBeating(client))) {
+                return this;
+            }
+            long healthyMs = Math.min(unhealthyInMs, expiresInMs);
             return new Entry(
                     instance,
                     client,
@@ -75,9 +83,9 @@ public record LeaseBatch(
                     stamp,
                     state,
                     imported,
-                    proofAgeMs,
+                    proofAgeMs + ms,
                     unhealthyInMs,
-                    expiresInMs - ms,
+                    removed ? expiresInMs - ms : Math.max(expiresInMs - ms, healthyMs),
                     omitted);
         }
     }

@@ -302,9 +302,7 @@ final class LeaseExchange {
      * @param roundTripMs how old the page may be; a cold JVM takes seconds to read it
      */
     void load(Reply page, long roundTripMs) {
-        for (Entry entry : page.leases()) {
-            merge(Boolean.TRUE.equals(entry.omitted()) ? entry.aged(roundTripMs) : entry, true);
-        }
+        page.leases().forEach(entry -> merge(entry.aged(roundTripMs), true));
         page.overrides().forEach(this::merge);
     }
 

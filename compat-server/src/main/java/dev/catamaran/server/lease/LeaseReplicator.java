@@ -200,8 +200,8 @@ public final class LeaseReplicator {
         return call(address, leases.call(table -> table.exchange().fetch(fromBucket)))
                 .thenCompose(
                         page -> {
-                            long roundTripMs = leases.nowMs() - askedAt;
-                            leases.run(table -> table.exchange().load(page, roundTripMs));
+                            leases.run(
+                                    table -> table.exchange().load(page, leases.nowMs() - askedAt));
                             return page.nextFetch() > fromBucket
                                     ? fetch(address, page.nextFetch())
                                     : CompletableFuture.completedFuture(page.loaded());

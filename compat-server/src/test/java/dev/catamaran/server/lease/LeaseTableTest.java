@@ -198,6 +198,57 @@ class LeaseTableTest {
         assertThat(state()).isEqualTo("gone");
     }
 
+    /** Loads the table of a member that holds this instance, in four seconds. */
+    private LeaseTable loadSlowly(InstanceRecord instance) {
+        LeaseTable peer = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
+        peer.advance(0, 0);
+        peer.register(instance);
+        LeaseBatch.Reply page = peer.exchange().receive(table.exchange().fetch(0), true);
+        pass(4_000);
+        table.exchange().load(page, 4_000);
+        return peer;
+    }
+
+    @Test
+    void aSlowLoadDoesNotProlongADeadInstance() {
+        loadSlowly(plain(80));
+
+        pass(25_750);
+        assertThat(state()).isEqualTo("unhealthy");
+        pass(250);
+        assertThat(state()).isEqualTo("gone");
+    }
+
+    @Test
+    void aSlowLoadIsNoHeartbeatForOtherMembers() {
+        LeaseTable peer = loadSlowly(plain(80));
+        table.exchange().setPeers(List.of("b"));
+        pass(25_000);
+        peer.advance(now, now);
+
+        // the first report of many differing buckets is taken for writes in transit
+        List<Integer> all = IntStream.range(0, LeaseExchange.BUCKETS).boxed().toList();
+        table.exchange().repair("b", all);
+        table.exchange().repair("b", all);
+        LeaseBatch repair = table.exchange().nextBatch("b", true, false);
+        assertThat(repair.leases()).hasSize(1);
+        peer.exchange().receive(repair, true);
+
+        peer.advance(30_000, 30_000);
+        peer.sweep(new LeaseTimers.Conditions(true, Set.of(), Set.of(), key -> false, Set.of()));
+        assertThat(peer.instance(KEY)).isEmpty();
+    }
+
+    @Test
+    void aSlowLoadLeavesAHealthyInstanceTimeForItsNextHeartbeat() {
+        Map<String, String> timeouts =
+                Map.of(LeaseTimeouts.UNHEALTHY_KEY, "3000", LeaseTimeouts.EXPIRY_KEY, "4000");
+        loadSlowly(instance(KEY, 1, true, timeouts));
+
+        pass(2_750);
+        assertThat(state()).isEqualTo("healthy");
+    }
+
     @Test
     void aTableIsLoadedFromAReleaseThatMarksNoDoubtedRemovals() {
         LeaseTable peer = new LeaseTable("b", LeaseLimits.forHeap(1 << 30));
