@@ -96,10 +96,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
 
     private void changed(LeaseChanges changes) {
         Topology now = topology.get();
-        boolean someAway =
-                now.servers().stream()
-                        .anyMatch(
-                                server -> !server.present() || server.dialect() == Dialect.UNKNOWN);
+        boolean someAway = now.servers().stream().anyMatch(this::isAway);
         if (targets.isEmpty() && !someAway) {
             return;
         }
@@ -112,6 +109,13 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         }
         changes.removals().forEach(removal -> noteIfDelegated(removal, now));
         targets.values().forEach(target -> target.changed(changes.clients(), removals));
+    }
+
+    /** A server that has just joined is told nothing until {@link #tick} has given it a target. */
+    private boolean isAway(Topology.Server server) {
+        return !server.present()
+                || server.dialect() == Dialect.UNKNOWN
+                || (server.dialect() == Dialect.GRPC && !targets.containsKey(server.address()));
     }
 
     /** A Nacos owner takes it back when a joining server repeats an older snapshot. */
@@ -229,7 +233,9 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
 
         /** These are withdrawn even if their addresses have another owner now. */
         synchronized void missed(List<LeaseChanges.Removal> removals) {
-            List<String> clients = removals.stream().map(LeaseChanges.Removal::client).toList();
+            // sorted, so that a seeded simulation sends them in the same order at every run
+            List<String> clients =
+                    removals.stream().map(LeaseChanges.Removal::client).sorted().toList();
             handover.addAll(clients);
             handoverUntil = leases.nowMs() + HANDOVER_MS;
             changed(clients, removals);

@@ -9,6 +9,7 @@ import dev.catamaran.server.lease.sim.SimServer.Request;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,31 @@ class RemovalDuringAStepTest {
         List<SimApplication> live =
                 applications.stream().filter(SimApplication::isRunning).toList();
         assertThat(listed(nacos, live)).hasSameSizeAs(live);
+    }
+
+    /** One connection ends in every tick, so also in the one in which the server is noticed. */
+    @Test
+    void nacos2IsToldOfConnectionsThatEndAsItJoins() {
+        SimLeaseMember member = startMember(0);
+        startMember(1);
+        world.run(20_000);
+        ServiceKey service = ServiceKey.of("", "", "orders");
+        for (int i = 100; i < 160; i++) {
+            String connection = "connection" + i;
+            member.connect(connection);
+            InstanceKey key = new InstanceKey(service, "10.1.100." + i, 80, "");
+            member.publish(connection, SimServer.record(key, true, true));
+            world.after(40_000 + (i - 100) * 250L, () -> member.disconnect(connection));
+        }
+        world.run(1_000);
+        Nacos2Model nacos = new Nacos2Model(world, SimWorld.SEATS.get(2));
+        nacos.startingUntil = world.now + 50_000;
+        world.run(35_000);
+        assertThat(nacos.list(service).orElseThrow()).hasSize(60);
+
+        world.run(35_000);
+
+        assertThat(nacos.list(service).orElseThrow()).isEmpty();
     }
 
     private SimLeaseMember startMember(int seat) {
