@@ -75,6 +75,11 @@ record ClientData(
                 .toList();
     }
 
+    /** The part that has the client's own id, empty if there are no instances. */
+    static ClientData first(String client, List<InstanceRecord> instances) {
+        return instances.isEmpty() ? single(client, instances) : of(client, instances).get(0);
+    }
+
     static String partId(String client, int part) {
         return part == 0 ? client : client + "-" + part;
     }

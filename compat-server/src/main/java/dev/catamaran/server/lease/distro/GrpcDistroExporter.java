@@ -1,5 +1,7 @@
 package dev.catamaran.server.lease.distro;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.server.lease.ClientIds;
@@ -12,6 +14,7 @@ import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.Topology.Dialect;
 import dev.catamaran.server.lease.distro.DistroMessage.Operation;
 import dev.catamaran.server.member.ServerRpc;
+import dev.catamaran.server.rpc.Payload;
 import dev.catamaran.server.rpc.Replies;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -271,13 +274,13 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 if (next.isEmpty()) {
                     return;
                 }
-                changed.remove(next.get());
+                boolean written = changed.remove(next.get());
                 unverified.remove(next.get());
-                update(next.get());
+                update(next.get(), written);
             }
         }
 
-        private void update(String client) {
+        private void update(String client, boolean written) {
             String self = topology.get().self();
             List<LeaseTable.Held> held = leases.call(table -> table.heldBy(client));
             boolean beats = ClientIds.isBeating(client);
@@ -287,20 +290,17 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 copies.remove(client);
                 return;
             }
-            // a removal that this member doubts may be a deregistration, which must not be undone
-            List<InstanceRecord> instances =
-                    withdrawing && !beats
-                            ? List.of()
-                            : held.stream()
-                                    .filter(lease -> !beats || lease.confirmed())
-                                    .map(LeaseTable.Held::instance)
-                                    .toList();
+            boolean moving =
+                    beats && (!ownsAddress(client) || (!written && !copies.containsKey(client)));
+            List<InstanceRecord> instances = withdrawing && !beats ? List.of() : exportable(held);
             List<ClientData> parts = ClientData.of(client, instances);
             Copy copy = copies.getOrDefault(client, Copy.NONE);
             List<CompletableFuture<Boolean>> calls = new ArrayList<>();
             for (int i = 0; i < Math.max(parts.size(), copy.revisions().size()); i++) {
                 if (i >= parts.size()) {
                     calls.add(withdraw(ClientData.partId(client, i), livesOn(client, copy)));
+                } else if (moving) {
+                    calls.add(reconcile(client));
                 } else if (i < copy.revisions().size()
                         && copy.revisions().get(i) == parts.get(i).revision()) {
                     calls.add(verify(parts.get(i)));
@@ -352,6 +352,44 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
             return taken;
         }
 
+        /**
+         * Updates an address whose owner is changing. The server may have taken a deregistration
+         * that it reports only a second later, so no instance is added to a client that it knows. A
+         * live one returns with its next heartbeat, or the next verification.
+         */
+        private CompletableFuture<Boolean> reconcile(String client) {
+            return DistroMessage.of(Operation.QUERY, client, null)
+                    .send(rpc, server, TIMEOUT)
+                    .thenComposeAsync(response -> reconcile(client, response), executor);
+        }
+
+        private CompletableFuture<Boolean> reconcile(String client, Payload response) {
+            if (!Replies.isOk(response)) {
+                return CompletableFuture.completedFuture(false);
+            }
+            DistroMessage answer =
+                    DistroMessage.read(response.json(), DistroMessage.class, "response");
+            List<InstanceRecord> local = exportable(leases.call(table -> table.heldBy(client)));
+            if (answer.distroData() == null) {
+                return send(Operation.CHANGE, client, ClientData.first(client, local));
+            }
+            ClientData remote = answer.content(ClientData.class);
+            Set<InstanceRecord> listed = Set.copyOf(remote.instances());
+            Set<InstanceKey> keys = listed.stream().map(InstanceRecord::key).collect(toSet());
+            ClientData common =
+                    ClientData.first(
+                            client,
+                            local.stream().filter(one -> keys.contains(one.key())).toList());
+            // a verification renews the heartbeats, and cannot overwrite a write
+            return listed.equals(Set.copyOf(common.instances()))
+                    ? send(
+                                    Operation.VERIFY,
+                                    client,
+                                    new DistroMessage.Verification(client, remote.revision()))
+                            .thenApply(unchanged -> true)
+                    : send(Operation.CHANGE, client, common);
+        }
+
         private boolean livesOn(String client, Copy copy) {
             return leases.call(
                     table ->
@@ -390,6 +428,14 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                     .send(rpc, server, TIMEOUT)
                     .thenApply(Replies::isOk);
         }
+    }
+
+    /** A removal that this member doubts may be a deregistration, which must not be undone. */
+    private static List<InstanceRecord> exportable(List<LeaseTable.Held> held) {
+        return held.stream()
+                .filter(lease -> !ClientIds.isBeating(lease.client()) || lease.confirmed())
+                .map(LeaseTable.Held::instance)
+                .toList();
     }
 
     private boolean ownsAddress(String client) {

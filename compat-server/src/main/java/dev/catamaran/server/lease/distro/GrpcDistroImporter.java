@@ -203,11 +203,8 @@ public final class GrpcDistroImporter implements LeaseNode.Adapter {
     }
 
     private DistroMessage query(String client) {
-        List<ClientData> parts = ClientData.of(client, confirmed(client));
         return DistroMessage.of(
-                Operation.QUERY,
-                client,
-                parts.isEmpty() ? ClientData.single(client, List.of()) : parts.get(0));
+                Operation.QUERY, client, ClientData.first(client, confirmed(client)));
     }
 
     /** What does not fit reaches the server when the owners next verify their clients. */

@@ -15,6 +15,7 @@ import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.lease.distro.DistroMessage.Operation;
 import dev.catamaran.server.rpc.Payload;
+import dev.catamaran.server.rpc.Replies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a member tells a Nacos 2.x server of deregistrations while ownership moves. */
 class GrpcDistroExporterTest {
@@ -41,6 +44,9 @@ class GrpcDistroExporterTest {
                     .findFirst()
                     .orElseThrow();
     private final List<Operation> sent = new ArrayList<>();
+
+    /** Null while the server does not know the client. */
+    private @Nullable List<InstanceRecord> atNacos;
 
     /** The member doubts this removal, but must not undo it: it may be a deregistration. */
     private void nacosListsTheInstanceAndThenLeavesItOut() {
@@ -69,8 +75,8 @@ class GrpcDistroExporterTest {
                     table.beat(key, false);
                 });
 
-        new GrpcDistroExporter(leases, topology, this::request, Runnable::run).tick();
-        assertThat(sent).containsExactly(Operation.CHANGE);
+        new GrpcDistroExporter(leases, topology, this::nacos, Runnable::run).tick();
+        assertThat(atNacos).containsExactly(instance(key));
     }
 
     @Test
@@ -115,6 +121,83 @@ class GrpcDistroExporterTest {
         exporter.tick();
 
         assertThat(sent).containsExactly(Operation.DELETE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SELF, "127.0.0.1:2"})
+    void aMovingAddressKeepsADeregistrationThatNacosHasNotReportedYet(String nextOwner) {
+        InstanceRecord kept = registerFor(nextOwner, "orders");
+        registerFor(nextOwner, "billing");
+        atNacos = List.of(kept);
+
+        new GrpcDistroExporter(leases, topology, this::nacos, Runnable::run).tick();
+
+        assertThat(atNacos).containsExactly(kept);
+        assertThat(sent).containsExactly(Operation.QUERY, Operation.VERIFY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SELF, "127.0.0.1:2"})
+    void aMovingAddressIsSentToAServerThatLacksIt(String nextOwner) {
+        InstanceRecord instance = registerFor(nextOwner, "orders");
+
+        new GrpcDistroExporter(leases, topology, this::nacos, Runnable::run).tick();
+
+        assertThat(atNacos).containsExactly(instance);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SELF, "127.0.0.1:2"})
+    void aMovingAddressCorrectsAnOutdatedCopy(String nextOwner) {
+        InstanceRecord instance = registerFor(nextOwner, "orders");
+        atNacos = List.of(instance.withHealthy(false));
+
+        new GrpcDistroExporter(leases, topology, this::nacos, Runnable::run).tick();
+
+        assertThat(atNacos).containsExactly(instance);
+    }
+
+    @Test
+    void aNewRegistrationIsSentAtOnceToAServerThatHasItsEmptyClient() {
+        atNacos = List.of();
+        GrpcDistroExporter exporter =
+                new GrpcDistroExporter(leases, topology, this::nacos, Runnable::run);
+        exporter.tick();
+
+        InstanceRecord instance = registerFor(SELF, "orders");
+        exporter.tick();
+
+        assertThat(atNacos).containsExactly(instance);
+    }
+
+    /** Registers an instance at the first address that hashes to this owner. */
+    private InstanceRecord registerFor(String owner, String service) {
+        InstanceKey address =
+                keys().filter(one -> topology.get().owner(one.address()).address().equals(owner))
+                        .findFirst()
+                        .orElseThrow();
+        InstanceRecord instance =
+                instance(
+                        new InstanceKey(
+                                ServiceKey.of("", "", service), address.ip(), address.port(), ""));
+        leases.run(table -> table.register(instance));
+        return instance;
+    }
+
+    /** Answers as a Nacos server whose only client is {@link #atNacos}. */
+    private CompletableFuture<Payload> nacos(
+            String address, String type, String json, Duration timeout) {
+        DistroMessage request = DistroMessage.read(json.getBytes(UTF_8), DistroMessage.class, type);
+        sent.add(request.dataOperation());
+        ObjectNode response = Replies.ok(DistroMessage.JSON.missingNode());
+        if (request.dataOperation() == Operation.CHANGE) {
+            atNacos = request.content(ClientData.class).instances();
+        } else if (request.dataOperation() == Operation.QUERY && atNacos != null) {
+            ClientData client = ClientData.single(request.key(), atNacos);
+            response.putObject("distroData")
+                    .put("content", DistroMessage.JSON.writeValueAsBytes(client));
+        }
+        return CompletableFuture.completedFuture(Replies.say("DistroDataResponse", response));
     }
 
     private static Topology withNacosAway(Topology all) {

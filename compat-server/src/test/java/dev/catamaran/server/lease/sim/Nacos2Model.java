@@ -182,7 +182,12 @@ final class Nacos2Model extends NacosModel {
         JsonNode content = content(request);
         ObjectNode response = Replies.ok(request);
         switch (request.path("dataOperation").asString()) {
-            case "DELETE" -> units.remove(unit);
+            case "DELETE" -> {
+                // an owner reports the end of a client, whoever caused it
+                if (units.remove(unit) != null && owns(unit)) {
+                    replicate(unit);
+                }
+            }
             case "VERIFY" -> {
                 if (!units.containsKey(unit)
                         || revisions.getOrDefault(unit, 0) != content.path("revision").asInt()) {
@@ -191,9 +196,12 @@ final class Nacos2Model extends NacosModel {
                 renewedAt.put(unit, world.now);
                 stored(unit).values().forEach(one -> one.lastBeat = world.now);
             }
-            case "QUERY" ->
+            case "QUERY" -> {
+                if (units.containsKey(unit)) {
                     response.putObject("distroData")
                             .put("content", JSON.writeValueAsBytes(content(unit)));
+                }
+            }
             case "SNAPSHOT" ->
                     response.putObject("distroData")
                             .put(

@@ -126,6 +126,33 @@ class RemovalDuringAStepTest {
         assertThat(nacos.list(service).orElseThrow()).isEmpty();
     }
 
+    /** Nacos reports a write a second later, so the members still have these instances. */
+    @Test
+    void aHandoverKeepsTheDeregistrationsThatTheNewOwnerHasJustTaken() {
+        SimLeaseMember member = startMember(0);
+        startMember(1);
+        List<SimApplication> applications = startApplications();
+        Nacos2Model nacos = new Nacos2Model(world, SimWorld.SEATS.get(2));
+        nacos.checksPaused = true;
+        nacos.startingUntil = world.now + 40_000;
+        world.run(40_000);
+
+        List<SimApplication> leaving = ownedBy(nacos, nacos, applications);
+        deregisterInTurn(nacos, leaving);
+        world.run(19_000);
+
+        assertThat(listed(nacos, leaving)).isEmpty();
+        assertThat(listed(member, leaving)).isEmpty();
+        assertThat(listed(nacos, applications)).hasSize(applications.size() - leaving.size());
+    }
+
+    private void deregisterInTurn(NacosModel nacos, List<SimApplication> applications) {
+        for (SimApplication application : applications) {
+            deregisterAt(nacos, application);
+            world.run(250);
+        }
+    }
+
     private SimLeaseMember startMember(int seat) {
         return new SimLeaseMember(world, SimWorld.SEATS.get(seat), homes.resolve("" + seat), true);
     }
