@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  */
 record Matrix(List<Trial> trials) {
 
-    /** The column of trials in which nobody but ours took part. */
-    static final String OURS_ALONE = "Catamaran alone";
+    /** The column of trials with members alone, and of upgrades on hosts or in containers. */
+    static final String OURS_ALONE = "No version recorded";
 
     private static final Comparator<Trial> ORDER =
             Comparator.comparing(Trial::suite).thenComparing(Trial::test).thenComparing(Trial::id);
