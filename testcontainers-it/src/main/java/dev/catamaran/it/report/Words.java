@@ -54,8 +54,13 @@ final class Words {
 
     /** Markup that tells how to run a suite. */
     static String notInThisRun(Suite suite) {
-        return "not in this run; <code>%s</code> has it"
-                .formatted(suite == Suite.FIGURES ? "mvn -B verify -Pfigures" : "release/check");
+        String command =
+                switch (suite) {
+                    case FIGURES -> "mvn -B verify -Pfigures";
+                    case YOUR_SERVERS -> "release/check -Dit.excluded=figures";
+                    default -> "release/check";
+                };
+        return "not in this run; <code>%s</code> has it".formatted(command);
     }
 
     /** A line for each suite: what it has shown, and with whom. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -104,6 +105,18 @@ class PagesTest {
                 .startsWith("2 tests: 1 passed, 1 failed, 0 not run, on 2 builds")
                 .containsPattern("faults +1 failed, 1 passed")
                 .containsPattern("handover +not in this run");
+    }
+
+    @Test
+    void theTimeLimitKeepsTheEarlierReasonForASkip() {
+        Trial earlier = trial("new", "a", Trial.Result.NOT_RUN);
+
+        assertThat(ReportListener.skipReason(TimeLimit.REASON, Optional.of(earlier)))
+                .isEqualTo(earlier.because());
+        assertThat(ReportListener.skipReason(TimeLimit.REASON, Optional.empty()))
+                .isEqualTo(TimeLimit.REASON);
+        assertThat(ReportListener.skipReason("no Docker", Optional.of(earlier)))
+                .isEqualTo("no Docker");
     }
 
     @Test

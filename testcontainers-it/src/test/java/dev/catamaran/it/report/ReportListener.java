@@ -60,8 +60,16 @@ public final class ReportListener implements TestExecutionListener {
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         if (!PassedBefore.isToBeKept(test.getUniqueId())) {
-            report(test, Trial.Result.NOT_RUN, 0, reason);
+            Optional<Trial> earlier = Build.pages().find(test.getUniqueId() + Build.options());
+            report(test, Trial.Result.NOT_RUN, 0, skipReason(reason, earlier));
         }
+    }
+
+    /** The time limit must not hide what an earlier attempt lacked. */
+    static String skipReason(String reason, Optional<Trial> earlier) {
+        return reason.equals(TimeLimit.REASON)
+                ? earlier.map(Trial::because).orElse(reason)
+                : reason;
     }
 
     @Override
@@ -88,7 +96,7 @@ public final class ReportListener implements TestExecutionListener {
         hasReported = true;
         test.getSource()
                 .flatMap(source -> annotation(source, Upgrades.class))
-                .ifPresent(upgrade -> Witness.way(upgrade.on().way(upgrade.value())));
+                .ifPresent(ReportListener::recordUpgrades);
         String id = test.getUniqueId() + Build.options();
         Trial trial =
                 new Trial(
@@ -108,6 +116,12 @@ public final class ReportListener implements TestExecutionListener {
         } catch (IOException e) {
             // the test has its result without a page
             System.err.println("not in the report: " + trial.test() + ": " + e.getMessage());
+        }
+    }
+
+    private static void recordUpgrades(Upgrades upgrades) {
+        for (String upgrade : upgrades.value()) {
+            Witness.way(upgrades.on().way(upgrade));
         }
     }
 

@@ -9,6 +9,8 @@ import org.junit.platform.engine.UniqueId;
 /** Begins no test after the time that {@code release/check --minutes} allows. */
 final class TimeLimit implements ExecutionCondition {
 
+    static final String REASON = "the check reached its time limit";
+
     /** System property, in epoch seconds. */
     private static final String UNTIL = "catamaran.it.until";
 
@@ -18,7 +20,7 @@ final class TimeLimit implements ExecutionCondition {
         String type = UniqueId.parse(context.getUniqueId()).getLastSegment().getType();
         boolean isTest = type.equals("method") || type.equals("test-template-invocation");
         return isTest && Instant.now().getEpochSecond() >= Long.getLong(UNTIL, Long.MAX_VALUE)
-                ? ConditionEvaluationResult.disabled("the check reached its time limit")
+                ? ConditionEvaluationResult.disabled(REASON)
                 : ConditionEvaluationResult.enabled("there is time left");
     }
 }

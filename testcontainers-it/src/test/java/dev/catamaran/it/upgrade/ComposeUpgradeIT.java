@@ -65,7 +65,9 @@ class ComposeUpgradeIT {
                     .formatted(BAD_IMAGE, CATAMARAN_IMAGE);
 
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.COMPOSE)
+    @Upgrades(
+            value = {"staged, 1.4.2 to 2.5", "rollback to 1.4"},
+            on = UpgradePlatform.COMPOSE)
     void hostNamesWithUndoRollbackAndKill() throws IOException {
         play(
                 "hostname",

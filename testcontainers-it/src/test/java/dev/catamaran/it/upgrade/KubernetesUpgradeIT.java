@@ -51,7 +51,9 @@ class KubernetesUpgradeIT {
 
     /** No volume for data, a fixed member list, and OrderedReady. */
     @Test
-    @Upgrades(value = "staged, 1.4.2 to 2.5", on = UpgradePlatform.KUBERNETES)
+    @Upgrades(
+            value = {"staged, 1.4.2 to 2.5", "rollback to 1.4"},
+            on = UpgradePlatform.KUBERNETES)
     void quickStartWithUndoLostPodsAndRollback() throws IOException {
         play(
                 "quick-start",
