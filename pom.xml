@@ -34,10 +34,17 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <spring-boot.version>4.1.1</spring-boot.version>
+    <spring-boot.version>4.1.3</spring-boot.version>
+    <!-- newer patch releases than Spring Boot manages -->
+    <tomcat.version>11.0.30</tomcat.version>
+    <jackson.version>3.1.10</jackson.version>
+    <jackson-2.version>2.21.10</jackson-2.version>
+    <!-- transitive only; the versions that other libraries ask for have known vulnerabilities -->
+    <guava.version>33.8.0-jre</guava.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <!-- what real 2.3.1-3.0.3 nodes run; newer lines do not resolve whole -->
     <jraft.version>1.3.14</jraft.version>
-    <grpc.version>1.71.0</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <protobuf.version>3.25.8</protobuf.version>
     <rocksdb.version>8.8.1</rocksdb.version>
     <!-- the oldest RocksDB of any home; the tool calls only what it had, and is tried with the others -->
@@ -115,6 +122,45 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson-2.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.tomcat.embed</groupId>
+        <artifactId>tomcat-embed-core</artifactId>
+        <version>${tomcat.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.tomcat.embed</groupId>
+        <artifactId>tomcat-embed-el</artifactId>
+        <version>${tomcat.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.tomcat.embed</groupId>
+        <artifactId>tomcat-embed-websocket</artifactId>
+        <version>${tomcat.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>
