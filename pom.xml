@@ -88,7 +88,7 @@
 
     <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
          Add every new package: separate the names with | and use no spaces or line breaks. -->
-    <nullaway.packages>server.disk|server.settings|server.startup|server.stack.gate|server.auth|server.relay|server.limit|server.web.connector|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.companion|tool.schema|tool.derby|tool.config|tool.live.admin|tool.live.nacos|tool.model.config|tool.upgrade|tool.bridge|tool.warmup|tool.rehearse.upgrade|tool.explain.logs|tool.rehearse.applications|registry.home|tool.jdbc|registry.json|registry.replay|history.instances</nullaway.packages>
+    <nullaway.packages>server.disk|server.settings|server.startup|server.stack.gate|server.auth|server.relay|server.limit|server.web.connector|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.companion|tool.schema|tool.derby|tool.config|tool.live.admin|tool.live.nacos|tool.model.config|tool.release|tool.upgrade|tool.bridge|tool.warmup|tool.rehearse.upgrade|tool.explain.logs|tool.rehearse.applications|registry.home|tool.jdbc|registry.json|registry.replay|history.instances</nullaway.packages>
     <lint.args>-Xlint:all,-processing,-serial,-classfile,-path</lint.args>
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</errorprone.args>
     <!-- NullAway would check every @NullMarked package, so all that are not listed above are

@@ -28,6 +28,9 @@ public interface RocksDoor {
      */
     Store openToWrite(Path log, Path scratch) throws RocksFailure;
 
+    /** Creates an empty log and opens it to write; fails if the folder holds one. */
+    Store create(Path log, Path scratch) throws RocksFailure;
+
     /** An open log. */
     interface Store extends AutoCloseable {
 

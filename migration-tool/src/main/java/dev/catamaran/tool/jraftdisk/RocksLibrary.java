@@ -3,10 +3,13 @@ package dev.catamaran.tool.jraftdisk;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A jar with RocksDB of one version.
@@ -35,20 +38,59 @@ public record RocksLibrary(Path jar, RocksVersion version, String source) {
     /**
      * Loads the library. Takes about 0.2 s and stays loaded until the process ends.
      *
+     * <p>If the temporary folder is mounted noexec, the native library is unpacked beside the jar.
+     *
      * @throws IOException if the jar cannot be read or has no native library for this platform
      */
     public LoadedRocks load() throws IOException {
-        return new LoadedRocks(load(ENGINE, RocksDoor.class), version);
+        return load(List.of());
     }
 
-    /** As {@link #load()}, with another class of the engine's package. */
+    /** As {@link #load()}, with more folders to try for the native library. */
+    LoadedRocks load(List<Path> fallbacks) throws IOException {
+        try {
+            return new LoadedRocks(load(ENGINE, RocksDoor.class), version);
+        } catch (IOException failure) {
+            for (Path parent :
+                    Stream.concat(Stream.of(jar.resolveSibling(".")), fallbacks.stream())
+                            .toList()) {
+                try {
+                    return loadBelow(parent);
+                } catch (IOException e) {
+                    failure.addSuppressed(e);
+                }
+            }
+            throw failure;
+        }
+    }
+
+    LoadedRocks loadBelow(Path parent) throws IOException {
+        Path folder = Files.createTempDirectory(parent, "rocksdb");
+        // RocksDB does the same with the file in it
+        folder.toFile().deleteOnExit();
+        return new LoadedRocks(
+                instantiate(
+                        ENGINE,
+                        engine ->
+                                (RocksDoor) engine.getConstructor(Path.class).newInstance(folder)),
+                version);
+    }
+
+    /** Loads another class of the engine's package. */
+    <T> T load(String name, Class<T> type) throws IOException {
+        return instantiate(name, engine -> type.cast(engine.getConstructor().newInstance()));
+    }
+
+    private interface Factory<T> {
+        T create(Class<?> engine) throws ReflectiveOperationException;
+    }
+
     @SuppressWarnings("resource") // the classes live as long as the process
-    <T> T load(String engine, Class<T> type) throws IOException {
+    private <T> T instantiate(String engine, Factory<T> factory) throws IOException {
         EngineLoader loader =
                 new EngineLoader(jar.toUri().toURL(), RocksDoor.class.getClassLoader());
         try {
-            return type.cast(
-                    Class.forName(engine, true, loader).getDeclaredConstructor().newInstance());
+            return factory.create(Class.forName(engine, true, loader));
         } catch (ReflectiveOperationException | LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new IOException(

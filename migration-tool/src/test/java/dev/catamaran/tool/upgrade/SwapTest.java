@@ -216,10 +216,13 @@ class SwapTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2.0.4, 2.5.1, hop-missing", "2.0.1, 2.5.1, no-way", "2.2.3, 2.3.2, no-way",
-                "2.4.3, 3.0.3, no-way",
-        "2.5.1, 2.5.1, no-way", "2.5.1, 3.1.0, untested-target", "2.5.1, 3.3.0, no-way",
-                "2.5.1, 3.2.0, clients-cut-off"
+        "2.0.1, 2.5.1, no-way",
+        "2.2.3, 2.3.2, no-way",
+        "2.4.3, 3.0.3, no-way",
+        "2.5.1, 2.5.1, no-way",
+        "2.5.1, 3.1.0, untested-target",
+        "2.5.1, 3.3.0, no-way",
+        "2.5.1, 3.2.0, clients-cut-off"
     })
     void aClosedWayIsRefusedBeforeAnyChange(String from, String to, String finding) {
         Simulation simulation = cluster(1, from, to);

@@ -4,6 +4,7 @@ import dev.catamaran.tool.jraftdisk.Family;
 import dev.catamaran.tool.jraftdisk.RocksDoor;
 import dev.catamaran.tool.jraftdisk.RocksFailure;
 import dev.catamaran.tool.jraftdisk.WalMode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.StringAppendOperator;
@@ -27,6 +29,23 @@ public final class RocksEngine implements RocksDoor {
     /** Loads the native library; throws {@link LinkageError} if this platform has none. */
     public RocksEngine() {
         RocksDB.loadLibrary();
+    }
+
+    /** Unpacks the native library into this folder instead of the temporary one. */
+    public RocksEngine(Path folder) throws IOException {
+        NativeLibraryLoader.getInstance().loadLibrary(folder.toAbsolutePath().toString());
+        RocksDB.loadLibrary();
+    }
+
+    @Override
+    public Store create(Path log, Path scratch) throws RocksFailure {
+        return open(
+                log,
+                options(scratch)
+                        .setCreateIfMissing(true)
+                        .setCreateMissingColumnFamilies(true)
+                        .setErrorIfExists(true),
+                true);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.catamaran.tool.upgrade.home;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -30,9 +32,9 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
     private static final Pattern CACHE = Pattern.compile("(tenant-)?(config|beta|tag|gray)-data");
 
     /** Fills the data folder of another home. What that held is moved aside. */
-    public String toHome(Path old, Path home) throws IOException, Refusal {
+    public String toHome(Path old, Path home, MemberVersion release) throws IOException, Refusal {
         Path incoming = home.resolve("data-incoming");
-        String done = fill(old, incoming);
+        String done = fill(old, incoming, release);
         Path data = home.resolve("data");
         if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)) {
             Files.move(data, StoppedHome.unused(home, "data-"), StandardCopyOption.ATOMIC_MOVE);
@@ -44,6 +46,14 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
 
     /** Moves the files of a container's data folder aside, and puts the copy in their place. */
     public String inPlace(Path data, String release) throws IOException, Refusal {
+        MemberVersion version =
+                MemberVersion.parse(release)
+                        .orElseThrow(
+                                () ->
+                                        new Refusal(
+                                                release
+                                                        + " is no Nacos version. Name one such as"
+                                                        + " 2.5.1."));
         Path kept = kept(data, release);
         if (!Files.isDirectory(kept)) {
             moveAside(data, kept);
@@ -52,7 +62,7 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
             moveAside(data, StoppedHome.unused(data.resolve(RELEASES), "undone-"));
         }
         Path incoming = data.resolve(RELEASES).resolve("incoming");
-        String done = fill(kept, incoming);
+        String done = fill(kept, incoming, version);
         StoppedHome.moveInto(data, contents(incoming));
         Files.delete(incoming);
         return "%s The old files are in %s.".formatted(done, kept);
@@ -120,7 +130,7 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
                 .toList();
     }
 
-    private String fill(Path old, Path folder) throws IOException, Refusal {
+    private String fill(Path old, Path folder, MemberVersion release) throws IOException, Refusal {
         HomeCopy.remove(folder);
         Files.createDirectories(folder);
         String done = "The data was copied.";
@@ -131,11 +141,17 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
                                     StandaloneData.convert(
                                             old, folder, standalonePort.getAsInt(), served));
         } else {
+            List<Path> logs =
+                    NacosReleases.readsRebuiltLogs(release) ? RaftLogs.in(old) : List.of();
             for (Path file : contents(old)) {
                 String name = String.valueOf(file.getFileName());
                 if (!CACHE.matcher(name).matches()) {
-                    tree(file, folder.resolve(name));
+                    tree(file, folder.resolve(name), logs);
                 }
+            }
+            RaftLogs.copy(logs, log -> folder.resolve(old.relativize(log)), folder);
+            if (!logs.isEmpty()) {
+                done += " Its raft logs were rebuilt and verified.";
             }
         }
         DurableFiles.syncTree(folder);
@@ -144,8 +160,13 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
 
     /** Copies a file or a folder, without the locks of Derby. */
     static void tree(Path from, Path to) throws IOException {
+        tree(from, to, List.of());
+    }
+
+    private static void tree(Path from, Path to, List<Path> excluded) throws IOException {
         try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : files.toList()) {
+            for (Path file :
+                    files.filter(one -> excluded.stream().noneMatch(one::startsWith)).toList()) {
                 Path copy = to.resolve(from.relativize(file).toString());
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(copy);

@@ -7,6 +7,7 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
@@ -165,6 +166,8 @@ public final class StoppedHome {
         DurableFiles.replace(
                 target.resolve("conf/cluster.conf"), Files.readAllBytes(layout.clusterConf()));
         if (!handedOver) {
+            // a member tolerates the tables of the Nacos before it, and may have kept them
+            RaftLogs.rebuildInPlace(layout.data());
             handOver(data);
         }
         return ("Nacos 2.x in %s has this node's settings and data. Export the variables of its"
@@ -187,6 +190,12 @@ public final class StoppedHome {
             throw new Refusal(
                     nacos + " is the old home. Unpack the later release into another folder.");
         }
+        Path jar = target.resolve(ServerJar.PATH);
+        Optional<ServerJar> server = ServerJar.read(jar);
+        if (server.isEmpty()) {
+            throw new Refusal(
+                    jar + " is no readable Nacos server. Unpack the later release again.");
+        }
         boolean standalone = DatabaseSettings.read(layout.home(), environment).standalone();
         if (!standalone && !Files.isRegularFile(layout.clusterConf())) {
             throw new Refusal(layout.clusterConf() + " is missing. Write the member list into it.");
@@ -198,7 +207,7 @@ public final class StoppedHome {
         }
         return new DataCopy(
                         standalone ? OptionalInt.of(address.port()) : OptionalInt.empty(), served)
-                .toHome(layout.data(), target);
+                .toHome(layout.data(), target, server.get().version());
     }
 
     /** Undoes the hand-over of {@link #forNacos2}, with whatever Nacos 2.x has written since. */
@@ -212,6 +221,7 @@ public final class StoppedHome {
                                         + " that for-nacos2 was given.")
                                 .formatted(own, data));
             }
+            RaftLogs.recover(own);
             return "Nacos 2.x has no data of " + layout.home() + "; a member can start there.";
         }
         at(nacos);

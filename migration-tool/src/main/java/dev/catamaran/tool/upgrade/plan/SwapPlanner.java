@@ -1,11 +1,9 @@
 package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.plan.PathPlanner;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step.Kind;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,17 +70,6 @@ public final class SwapPlanner {
             return closed.stream().toList();
         }
         List<Finding> findings = new ArrayList<>();
-        for (MemberVersion hop : PathPlanner.hops(from, target)) {
-            if (supplied(hop, releases).isEmpty()) {
-                findings.add(
-                        new Finding(
-                                "",
-                                "hop-missing",
-                                "the way from %s to %s passes Nacos %s; catamaran plan says why"
-                                        .formatted(from, target, hop),
-                                "add its archive or image to via in the file"));
-            }
-        }
         if (!isBefore(target, FIRST_3X)
                 && !TESTED_3X.contains(target.text())
                 && !accepted.contains(UNTESTED_TARGET)) {
@@ -150,16 +137,15 @@ public final class SwapPlanner {
         return Optional.of(new Finding("", "no-way", evidence, remedy));
     }
 
-    /** The supplied release that stands for a hop: itself, or else a later patch of it. */
-    private static Optional<MemberVersion> supplied(MemberVersion hop, List<String> releases) {
-        return releases.stream()
+    /** The supplied releases after the oldest server's, in order, up to the target. */
+    private static Set<MemberVersion> hops(MemberVersion from, List<String> releases) {
+        MemberVersion target = version(releases.get(releases.size() - 1));
+        Set<MemberVersion> hops = new TreeSet<>(Set.of(target));
+        releases.stream()
                 .map(SwapPlanner::version)
-                .filter(
-                        one ->
-                                one.major() == hop.major()
-                                        && one.minor() == hop.minor()
-                                        && !isBefore(one, hop))
-                .min(Comparator.naturalOrder());
+                .filter(one -> isBefore(from, one) && isBefore(one, target))
+                .forEach(hops::add);
+        return hops;
     }
 
     /** The clients that this target no longer serves. */
@@ -202,9 +188,8 @@ public final class SwapPlanner {
             ClusterState cluster, MemberVersion oldest, List<String> releases) {
         List<Step> steps = new ArrayList<>();
         String from = oldest.text();
-        for (MemberVersion hop :
-                PathPlanner.hops(oldest, version(releases.get(releases.size() - 1)))) {
-            String to = supplied(hop, releases).orElseThrow().text();
+        for (MemberVersion hop : hops(oldest, releases)) {
+            String to = hop.text();
             for (int left = cluster.where(node -> node.runsBefore(to)).size(); left > 0; left--) {
                 steps.add(
                         new Step(

@@ -24,6 +24,24 @@ public final class CreatingEngine implements StoreMaker {
 
     @Override
     public RocksDoor.Store create(Path log) {
+        return open(log, (db, family) -> {});
+    }
+
+    @Override
+    public void truncate(Path log, byte[] firstKept) {
+        open(log, (db, family) -> db.deleteRange(family, new byte[8], firstKept)).close();
+    }
+
+    @Override
+    public void compact(Path log) {
+        open(log, RocksDB::compactRange).close();
+    }
+
+    private interface Action {
+        void run(RocksDB db, ColumnFamilyHandle family) throws RocksDBException;
+    }
+
+    private static RocksDoor.Store open(Path log, Action action) {
         StringAppendOperator merge = new StringAppendOperator();
         ColumnFamilyOptions family =
                 new ColumnFamilyOptions().useFixedLengthPrefixExtractor(8).setMergeOperator(merge);
@@ -38,7 +56,16 @@ public final class CreatingEngine implements StoreMaker {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             RocksDB db = RocksDB.open(options, log.toString(), families, handles);
-            return new OpenStore(db, handles, List.of(options, family, merge));
+            OpenStore store = new OpenStore(db, handles, List.of(options, family, merge));
+            try {
+                for (ColumnFamilyHandle handle : handles) {
+                    action.run(db, handle);
+                }
+            } catch (RocksDBException e) {
+                store.close();
+                throw e;
+            }
+            return store;
         } catch (RocksDBException e) {
             throw new IllegalStateException(e);
         }

@@ -9,6 +9,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.home.HomeInspector;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ class DataCopyTest {
         write(folder.resolve("old/" + LOG), "old");
         write(folder.resolve("old/config-data/G/cached"), "cache");
         write(folder.resolve("new/data/" + LOG), "an undone attempt");
-        PLAIN.toHome(folder.resolve("old"), folder.resolve("new"));
+        PLAIN.toHome(folder.resolve("old"), folder.resolve("new"), NacosReleases.version("2.5.1"));
         assertThat(folder.resolve("new/data/" + LOG)).hasContent("old");
         assertThat(folder.resolve("new/data/config-data")).doesNotExist();
         assertThat(folder.resolve("new/data-1/" + LOG)).hasContent("an undone attempt");
@@ -90,7 +91,7 @@ class DataCopyTest {
                                 key, 7, true, new TreeMap<>(Map.of("role", "主"))));
         Path home = Files.createDirectory(folder.resolve("new"));
         new DataCopy(OptionalInt.of(8848), () -> RecordSet.of(served))
-                .toHome(folder.resolve("old"), home);
+                .toHome(folder.resolve("old"), home, NacosReleases.version("2.5.1"));
         try (HomeInspector inspector = HomeInspector.open(Optional.empty())) {
             HomeRecords read =
                     ((HomeInspector.Answer.Inspected) inspector.inspect(home))

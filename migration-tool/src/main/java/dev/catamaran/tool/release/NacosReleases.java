@@ -1,0 +1,142 @@
+package dev.catamaran.tool.release;
+
+import dev.catamaran.judgement.MemberVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The table of Nacos releases. Callers ask it a named question instead of comparing versions. The
+ * facts come from the source of each tag up to 3.0, and from upgrade notes after that.
+ */
+public final class NacosReleases {
+
+    /** Oldest first. A later patch of one of these minor releases needs no entry. */
+    public static final List<MemberVersion> ALL =
+            Stream.of(
+                            """
+                            1.0.0 1.0.1 1.1.0 1.1.3 1.1.4 1.2.0 1.2.1 1.3.0 1.3.1 1.3.2
+                            1.4.0 1.4.1 1.4.2 1.4.3 1.4.4 1.4.5 1.4.6 1.4.7 1.4.8
+                            2.0.0 2.0.1 2.0.2 2.0.3 2.0.4 2.1.0 2.1.1 2.1.2 2.2.0 2.2.1 2.2.2 2.2.3
+                            2.3.0 2.3.1 2.3.2 2.4.0 2.4.1 2.4.2 2.4.3 2.5.0 2.5.1
+                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.2.0
+                            """
+                                    .split("\\s+"))
+                    .map(NacosReleases::version)
+                    .toList();
+
+    /** The RocksDB of a release's raft logs, oldest first. */
+    public enum RocksDb {
+        V5("5.18"),
+        V6("6.22"),
+        V7("7.7"),
+        V8("8.8");
+
+        private final String text;
+
+        RocksDb(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
+    private NacosReleases() {}
+
+    /** Parses a text that is known to be a version. */
+    public static MemberVersion version(String text) {
+        return MemberVersion.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(text + " is no Nacos version"));
+    }
+
+    /** Whether the table has its minor release. Answers about any other are extrapolated. */
+    public static boolean isListed(MemberVersion release) {
+        return ALL.stream()
+                .anyMatch(one -> one.major() == release.major() && one.minor() == release.minor());
+    }
+
+    /** Empty before 1.3, which has no JRaft. */
+    public static Optional<RocksDb> rocksDb(MemberVersion release) {
+        if (!since(release, "1.3.0")) {
+            return Optional.empty();
+        }
+        if (between(release, "1.4.4", "2.0.0")) {
+            return Optional.of(RocksDb.V6);
+        }
+        if (!since(release, "2.2.1")) {
+            return Optional.of(RocksDb.V5);
+        }
+        return Optional.of(since(release, "2.3.1") ? RocksDb.V8 : RocksDb.V7);
+    }
+
+    /** Whether it reads raft logs that Catamaran's RocksDB wrote (spec: jraft-disk 6). */
+    public static boolean readsRebuiltLogs(MemberVersion release) {
+        return rocksDb(release).filter(rocks -> rocks.compareTo(RocksDb.V7) >= 0).isPresent();
+    }
+
+    /** Whether its files lack persistent records, so that only a running server has them all. */
+    public static boolean keepsRecordsOnlyInMemory(MemberVersion release) {
+        return between(release, "1.3.1", "1.4.0");
+    }
+
+    /** Whether a cluster of it keeps persistent records in JRaft, not in the 1.x raft. */
+    public static boolean keepsRecordsInJRaft(MemberVersion release) {
+        return since(release, "1.4.0");
+    }
+
+    /** Whether it has the 1.x store beside the 2.x store. */
+    public static boolean hasDoubleWrite(MemberVersion release) {
+        return between(release, "2.0.0", "2.2.0");
+    }
+
+    /** Whether it has both stores, and its API tells which one serves. */
+    public static boolean reportsDoubleWrite(MemberVersion release) {
+        return hasDoubleWrite(release) && since(release, "2.0.2");
+    }
+
+    /** Whether it has both stores only with {@code nacos.core.support.upgrade.from.1x}. */
+    public static boolean hasOptionalDoubleWrite(MemberVersion release) {
+        return hasDoubleWrite(release) && since(release, "2.1.0");
+    }
+
+    /** Whether it can read the persistent records of 1.x. */
+    public static boolean reads1xStore(MemberVersion release) {
+        return release.below2() || hasDoubleWrite(release);
+    }
+
+    /** Whether it needs Java 17, and has the v3 admin API and a port for the console. */
+    public static boolean isNacos3(MemberVersion release) {
+        return since(release, "3.0.0");
+    }
+
+    /** Whether this upgrade changes the ID of the default namespace from "" to "public". */
+    public static boolean renamesDefaultNamespace(MemberVersion from, MemberVersion to) {
+        return !isNacos3(from) && isNacos3(to);
+    }
+
+    /** Whether it copies the configs of the default namespace to their new ID. */
+    public static boolean migratesDefaultNamespace(MemberVersion release) {
+        return between(release, "3.0.0", "3.3.0");
+    }
+
+    /** Whether it serves 1.x clients without an adapter. */
+    public static boolean servesHttpClients(MemberVersion release) {
+        return !since(release, "3.2.0");
+    }
+
+    /** The value for {@code schema --to}. Nacos 3.0 needs no table that 2.5 lacks. */
+    public static String schemaVersion(MemberVersion release) {
+        return isNacos3(release) ? "2.5" : release.text();
+    }
+
+    static boolean since(MemberVersion release, String first) {
+        return release.compareTo(version(first)) >= 0;
+    }
+
+    /** The end is exclusive. */
+    static boolean between(MemberVersion release, String first, String end) {
+        return since(release, first) && !since(release, end);
+    }
+}

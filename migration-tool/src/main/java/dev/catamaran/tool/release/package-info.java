@@ -1,0 +1,5 @@
+/** What is known of each Nacos release, and which upgrades follow from that. No I/O. */
+@NullMarked
+package dev.catamaran.tool.release;
+
+import org.jspecify.annotations.NullMarked;
