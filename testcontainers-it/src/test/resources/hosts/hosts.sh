@@ -1,6 +1,7 @@
 #!/bin/bash
-# Three systemd hosts that run a Nacos cluster on MySQL 8, in network namespaces with no route
-# out. The hosts are 10.42.0.11 to 10.42.0.13. The operator's namespace, with MySQL, is 10.42.0.1.
+# Three systemd hosts that run a Nacos cluster on MySQL 5.7 or 8, in network namespaces with no
+# route out. The hosts are 10.42.0.11 to 10.42.0.13. The operator's namespace, with MySQL, is
+# 10.42.0.1. The applications have 10.42.0.2, so that a packet filter can tell them from the driver.
 # Needs root, debootstrap, systemd-nspawn, iproute2 and ssh.
 #
 #   hosts.sh up DIR nacos=ARCHIVE java8=DIR mysql=DIR [OPTION=VALUE]...
@@ -9,20 +10,25 @@
 #       mode=cluster|standalone a standalone server has only host 1
 #       storage=mysql|derby     Derby only for a standalone server
 #       earlier=ARCHIVE         a Nacos 1.4 that runs in the home first, and gets some records
+#       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
 #       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
 #   hosts.sh run DIR COMMAND...     run in the operator's namespace
+#   hosts.sh app DIR COMMAND...     run in the applications' namespace
 #   hosts.sh on DIR N COMMAND...    run as root on host N (1 to 3)
 #   hosts.sh net DIR N COMMAND...   run a program of this machine, such as nft, in host N's network
 #   hosts.sh sql DIR                run the SQL on standard input in the database "nacos"
 #   hosts.sh down DIR               end everything, and keep the logs in DIR/logs
 #
-# DIR/ssh_config logs in as "operator", who may use sudo. Nacos belongs to "nacos", in /opt/nacos.
+# DIR/ssh_config logs in as "operator", who may use sudo and has umask 027, also under sudo.
+# Nacos belongs to "nacos", in /opt/nacos.
 # The Nacos users are "nacos" (admin) and "application", both with the password "test-password".
 set -euo pipefail
 
-ROOTFS=${CATAMARAN_HOSTS_CACHE:-/var/cache/catamaran-hosts}/rootfs
+PACKAGES=systemd,systemd-sysv,dbus,openssh-server,sudo,procps,iproute2,curl,nftables,iptables
+# Named after its packages, so that a change of them builds a new one.
+ROOTFS=${CATAMARAN_HOSTS_CACHE:-/var/cache/catamaran-hosts}/rootfs-$(echo $PACKAGES | sha256sum | cut -c1-8)
 NET=10.42.0
 HOSTS="1 2 3"
 JAVA8=/usr/lib/jvm/java-8-openjdk-amd64
@@ -79,9 +85,7 @@ make_rootfs() {
         flock 9
         [ ! -d "$ROOTFS" ] || exit 0
         rm -rf --one-file-system "$ROOTFS.new"
-        debootstrap --variant=minbase \
-            --include=systemd,systemd-sysv,dbus,openssh-server,sudo,procps,iproute2,curl \
-            bookworm "$ROOTFS.new" >"$dir/logs/debootstrap.log"
+        debootstrap --variant=minbase --include=$PACKAGES bookworm "$ROOTFS.new" >"$dir/logs/debootstrap.log"
         mv "$ROOTFS.new" "$ROOTFS"
     ) 9>"$ROOTFS.lock"
 }
@@ -92,14 +96,18 @@ make_network() {
     ip -n "$name" link add br0 type bridge
     ip -n "$name" address add $NET.1/24 dev br0
     ip -n "$name" link set br0 up
-    for n in $HOSTS; do
-        ip netns add "$name-$n"
-        ip -n "$name" link add "host$n" type veth peer name eth0 netns "$name-$n"
-        ip -n "$name" link set "host$n" master br0 up
-        ip -n "$name-$n" link set lo up
-        ip -n "$name-$n" address add "$NET.1$n/24" dev eth0
-        ip -n "$name-$n" link set eth0 up
-    done
+    for n in $HOSTS; do add_namespace "$n" "$NET.1$n"; done
+    add_namespace app $NET.2
+}
+
+# add_namespace SUFFIX IP
+add_namespace() {
+    ip netns add "$name-$1"
+    ip -n "$name" link add "host$1" type veth peer name eth0 netns "$name-$1"
+    ip -n "$name" link set "host$1" master br0 up
+    ip -n "$name-$1" link set lo up
+    ip -n "$name-$1" address add "$2/24" dev eth0
+    ip -n "$name-$1" link set eth0 up
 }
 
 start_mysql() {
@@ -108,7 +116,7 @@ start_mysql() {
     local server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir="$dir/mysql/data"
         --log-error="$dir/logs/mysql.log" --performance-schema=OFF --skip-log-bin)
     "${server[@]}" --initialize-insecure
-    TZ=UTC run setsid -f "${server[@]}" --bind-address=$NET.1 --mysqlx=OFF --skip-name-resolve \
+    TZ=UTC run setsid -f "${server[@]}" --bind-address=$NET.1 --loose-mysqlx=OFF --skip-name-resolve \
         --socket="/run/$name.sock" --pid-file="$dir/mysql/pid" </dev/null >/dev/null 2>&1
     wait_for 120 MySQL sql -e 'SELECT 1'
     sql <<SQL
@@ -152,6 +160,8 @@ install_system() {
     chroot "$root" useradd --system --home-dir /opt/nacos --shell /usr/sbin/nologin nacos
     install -D -m 644 "$dir/ssh_key.pub" "$root/home/operator/.ssh/authorized_keys"
     echo 'operator ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/operator"
+    echo 'Defaults umask=0027' >>"$root/etc/sudoers.d/operator"
+    echo 'session optional pam_umask.so umask=0027' >>"$root/etc/pam.d/sshd"
 }
 
 # install_nacos N ARCHIVE
@@ -193,7 +203,7 @@ WorkingDirectory=/opt/nacos
 ExecStart=/opt/nacos/bin/startup.sh -m $mode
 ExecStop=/opt/nacos/bin/shutdown.sh
 SuccessExitStatus=143
-Restart=on-failure
+Restart=always
 LimitNOFILE=65536
 
 [Install]
@@ -216,7 +226,7 @@ boot() {
         exec setsid systemd-nspawn --boot --directory="$dir/host$n/root" --machine="$name-$n" \
             --hostname="host$n" --register=no --keep-unit --resolv-conf=off --timezone=off \
             --link-journal=no --console=read-only --network-namespace-path="/run/netns/$name-$n" \
-            "${binds[@]}"
+            --capability=CAP_NET_ADMIN "${binds[@]}"
     ) </dev/null >"$dir/logs/host$n-console.log" 2>&1 &
 }
 
@@ -278,9 +288,48 @@ grow() {
     start_servers "$nacos"
 }
 
+# Nacos 2.0 and 2.1 may start on the 1.x store, and then refuse gRPC and write to another raft group.
+await_2x_store() {
+    [[ $nacos = *-2.[01].* ]] || return 0
+    for n in $HOSTS; do wait_for 120 "host $n to use the 2.x store" uses_2x_store "$n"; done
+}
+
+uses_2x_store() {
+    run curl --noproxy '*' -fsm 5 -H "Authorization: Bearer $token" "http://$NET.1$1:8848/nacos/v1/ns/upgrade/ops/metrics" |
+        grep -E '^upgraded *= true'
+}
+
+snapshot() {
+    call POST core/ops/raft -H 'Content-Type: application/json' \
+        -d "{\"command\":\"doSnapshot\",\"value\":\"$NET.1$1:7848\"}" | grep '"code":200'
+}
+
+# Snapshots truncate the raft logs by range deletes, and the restart flushes those to RocksDB's
+# files. RocksDB 8.8 miscounts such files of 5.18, and then refuses every write.
+age() {
+    local round i
+    wait_for 60 "the admin's login" log_in
+    await_2x_store
+    for round in 1 2 3; do
+        for i in {1..20}; do
+            wait_for 60 "a write" call POST ns/instance -d "serviceName=aged&ip=127.23.$round.$i&port=8080&ephemeral=false"
+        done
+        wait_for 60 "an edit" call PUT ns/instance -d "serviceName=aged&ip=127.23.$round.1&port=8080&ephemeral=false&weight=2"
+        wait_for 60 "an edit" call PUT ns/service -d "serviceName=aged&protectThreshold=0.$round"
+        for n in $HOSTS; do wait_for 60 "a snapshot on host $n" snapshot "$n"; done
+    done
+    for n in $HOSTS; do on "$n" systemctl stop --no-block nacos; done
+    for n in $HOSTS; do
+        on "$n" systemctl stop nacos
+        rm -r "$dir/host$n/root/opt/nacos/logs"
+    done
+    start_servers "$nacos"
+    await_2x_store
+}
+
 up() {
     nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
-    mode=cluster storage=mysql earlier=''
+    mode=cluster storage=mysql earlier='' aged=no
     for option in "$@"; do
         case $option in
         nacos=* | earlier=* | java8=* | java17=* | mysql=*)
@@ -288,7 +337,7 @@ up() {
             printf -v "${option%%=*}" %s "$(realpath "${option#*=}")"
             ;;
         logins=off | logins=file | logins=option | start=unit | start=script | timezone=?* | \
-            mode=cluster | mode=standalone | storage=mysql | storage=derby)
+            mode=cluster | mode=standalone | storage=mysql | storage=derby | aged=no | aged=yes)
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
         setting=?*=*) settings+=("${option#*=}") ;;
@@ -298,6 +347,8 @@ up() {
     [ -f "$nacos" ] || fail "nacos= must name the .tar.gz of a Nacos"
     [ -x "$java8/bin/java" ] && [ -n "$java8" ] || fail "java8= must name a Java home"
     [ -x "$mysql/bin/mysqld" ] && [ -n "$mysql" ] || fail "mysql= must name a folder with bin/mysqld"
+    [[ $aged = no || ($nacos = *-2.* && $mode = cluster && $start = unit) ]] ||
+        fail "aged=yes needs a cluster of Nacos 2.x with start=unit"
     [ -n "$java17" ] || java17=$(dirname "$(dirname "$(realpath "$(command -v java)")")")
     secret='' identity=''
     if [ "$logins" != off ] && [[ $nacos = *-2.* ]]; then
@@ -321,6 +372,7 @@ up() {
     [ "$storage" = derby ] || start_mysql
     start_servers "${earlier:-$nacos}"
     [ -z "$earlier" ] || grow
+    [ "$aged" = no ] || age
     [ "$storage" = mysql ] || run "$(dirname "$0")/../node/nacos-users.sh" "$NET.11:8848"
     echo "Nacos is up at port 8848 of the hosts $HOSTS; ssh -F $dir/ssh_config"
 }
@@ -349,6 +401,7 @@ down() {
         done
         [ ! -e "/run/netns/$name-$n" ] || ip netns delete "$name-$n"
     done
+    [ ! -e "/run/netns/$name-app" ] || ip netns delete "$name-app"
     [ ! -e "/run/netns/$name" ] || ip netns delete "$name"
     rm -rf "$dir/mysql" "/run/$name.sock" "/run/$name.sock.lock"
 }
@@ -362,6 +415,7 @@ shift 2
 case $verb in
 up) up "$@" ;;
 run) exec nsenter --net="/run/netns/$name" "$@" ;;
+app) exec nsenter --net="/run/netns/$name-app" "$@" ;;
 on) on "$@" ;;
 net) exec nsenter --net="/run/netns/$name-$1" "${@:2}" ;;
 sql) sql "$@" nacos ;;

@@ -48,7 +48,7 @@ load_images() {
 FROM localhost/java:17
 COPY . /opt/mysql
 ENV SERVER="/opt/mysql/bin/mysqld --no-defaults --user=root --datadir=/var/lib/mysql --performance-schema=OFF --skip-log-bin"
-CMD $SERVER --initialize-insecure; exec $SERVER --loose-mysql-native-password=ON --tls-version= --mysqlx=OFF --skip-name-resolve
+CMD $SERVER --initialize-insecure; exec $SERVER --loose-mysql-native-password=ON --tls-version= --loose-mysqlx=OFF --skip-name-resolve
 END
     tar -c -C "$dir" Dockerfile -C "$mysql" bin/mysql bin/mysqld lib share |
         DOCKER_BUILDKIT=0 run docker build -q --network none -t localhost/mysql:8 -

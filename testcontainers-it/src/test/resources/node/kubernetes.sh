@@ -71,7 +71,7 @@ start_database() {
         --performance-schema=OFF --skip-log-bin)
     run "${server[@]}" --initialize-insecure
     run "${server[@]}" --daemonize --socket=/run/mysql.sock --log-error="$dir/node/log/mysql.log" \
-        --loose-mysql-native-password=ON --tls-version= --mysqlx=OFF --skip-name-resolve
+        --loose-mysql-native-password=ON --tls-version= --loose-mysqlx=OFF --skip-name-resolve
     "$here/nacos-database.sh" "$nacos1" | sql
     run kubectl apply -f - <<END
 {apiVersion: v1, kind: Service, metadata: {name: mysql}, spec: {ports: [{port: 3306}]}}

@@ -68,6 +68,11 @@ abstract class ClusterRun {
     /** A command that runs where the servers can be reached. */
     abstract ProcessBuilder asOperator(List<String> command);
 
+    /** A command that runs where the applications do. */
+    ProcessBuilder asApplication(List<String> command) {
+        return asOperator(command);
+    }
+
     /** The folder with the servers' logs, in which lost writes are traced. */
     abstract Path logs();
 
@@ -86,9 +91,11 @@ abstract class ClusterRun {
     /**
      * Starts {@link HostsApplications}.
      *
-     * @param operatorIp where the servers reach the applications
+     * @param endpoints what the clients connect to: the servers, or a load balancer
+     * @param ip where the servers reach the applications
      */
-    void startApplications(List<String> servers, String operatorIp, Duration writePause)
+    void startApplications(
+            List<String> servers, List<String> endpoints, String ip, Duration writePause)
             throws IOException {
         this.servers = servers;
         Path home = Files.createDirectories(folder.resolve("applications"));
@@ -107,13 +114,14 @@ abstract class ClusterRun {
                         "-Dcatamaran.it.server1=" + servers.get(0),
                         "-Dcatamaran.it.server2=" + (servers.size() > 1 ? servers.get(1) : ""),
                         "-Dcatamaran.it.server3=" + (servers.size() > 2 ? servers.get(2) : ""),
-                        "-Dcatamaran.it.operator=" + operatorIp,
+                        "-Dcatamaran.it.endpoints=" + String.join(",", endpoints),
+                        "-Dcatamaran.it.applications=" + ip,
                         HostsApplications.class.getName(),
                         home.toString(),
                         Boolean.toString(logins),
                         writePause.toString());
         ProcessBuilder builder =
-                asOperator(command)
+                asApplication(command)
                         .redirectErrorStream(true)
                         .redirectOutput(home.resolve("output.log").toFile());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
@@ -151,6 +159,29 @@ abstract class ClusterRun {
         request(HostsApplications.GRPC);
     }
 
+    /** Adds the gRPC applications and an operator's edits, which every roll is judged with. */
+    void prepareRoll() throws IOException {
+        addGrpcApplications();
+        request(HostsApplications.EDIT);
+    }
+
+    /** Rolls to this release, judges that, and returns the driver's output. */
+    String roll(String release) throws IOException {
+        long from = System.currentTimeMillis();
+        String output = upgradeDirectly();
+        assertRelease(release);
+        judgeRoll("to " + release, from);
+        return output;
+    }
+
+    /** Notes and judges a roll, or its undo, since a time. An audit must have ended it. */
+    void judgeRoll(String title, long from) throws IOException {
+        noteFigures(title, from);
+        assertNothingLostOrWrong();
+        RollJudge.violations(figures().since(from))
+                .forEach(violation -> softly.fail("%s: %s", title, violation));
+    }
+
     /** Ends the persistent writes and publishes, so that the records can be compared. */
     void endWrites() throws IOException {
         request(HostsApplications.END_WRITES);
@@ -158,7 +189,11 @@ abstract class ClusterRun {
 
     /** Runs a roll or a single server's upgrade to its end, and returns the driver's output. */
     String upgradeDirectly() throws IOException {
-        Tool ended = driver.expect(0, "upgrade", FILE, "--yes");
+        return finish(driver.expect(0, "upgrade", FILE, "--yes"));
+    }
+
+    /** Probes and audits after a run of the driver that must have undone nothing. */
+    String finish(Tool ended) throws IOException {
         ended.text()
                 .lines()
                 .filter(line -> line.matches("\\[\\d+/.*|  done in .*"))
@@ -189,7 +224,7 @@ abstract class ClusterRun {
         }
     }
 
-    /** The promises of the rolling and the single way, which do not include consumers' lists. */
+    /** The promises that the rolling and the single way share. */
     void assertNothingLostOrWrong() throws IOException {
         assertNothingLost();
         softly.assertThat(figures().failed(Kind.CONFIG_READ)).as("configs read wrong").isEmpty();
@@ -282,6 +317,7 @@ abstract class ClusterRun {
 
     /** Runs the driver into a planted fault, which it must undo in time and name, and audits. */
     void expectUndo(String fault, Pattern cause, Harm harm) throws IOException {
+        long from = System.currentTimeMillis();
         AtomicLong undoBegan = new AtomicLong(Recording.NEVER);
         Tool ended =
                 driver.expect(
@@ -321,6 +357,14 @@ abstract class ClusterRun {
                 .as("%s: the report matches %s", fault, cause)
                 .isTrue();
         audit();
+        assertFewMissed(fault, figures().since(from));
+    }
+
+    /** The staged way's bound, for a period in which some server always runs. */
+    void assertFewMissed(String period, HostsFigures figures) {
+        softly.assertThat(figures.instanceSecondsMissingPer100())
+                .as("%s: the consumer's instance-seconds missing per 100 steady instances", period)
+                .isLessThanOrEqualTo(5);
     }
 
     void assertNothingLost() throws IOException {
@@ -338,9 +382,7 @@ abstract class ClusterRun {
         softly.assertThat(figures.incompleteAtMembers().size())
                 .as("polls of members that lacked a live instance")
                 .isZero();
-        softly.assertThat(figures.instanceSecondsMissingPer100())
-                .as("the consumer's instance-seconds missing per 100 steady instances")
-                .isLessThanOrEqualTo(5);
+        assertFewMissed("the upgrade", figures);
         softly.assertThat(figures.failed(Kind.CONFIG_PUBLISH).size())
                 .as("failed config publishes")
                 .isZero();
@@ -370,6 +412,7 @@ abstract class ClusterRun {
         }
         summary.add("evidence: " + folder);
         Files.write(folder.resolve("summary.txt"), summary);
+        Files.write(folder.resolve("failed-calls.txt"), figures().failedCalls());
         summary.forEach(System.out::println);
         softly.assertAll();
     }

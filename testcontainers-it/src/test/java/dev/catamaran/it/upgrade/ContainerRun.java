@@ -99,6 +99,11 @@ final class ContainerRun extends ClusterRun {
 
     /** Starts the applications, which reach the three servers at these addresses. */
     void connect(List<String> addresses) throws IOException {
+        connect(addresses, addresses);
+    }
+
+    /** The same for clients that know only these endpoints. Audits and probes go to each server. */
+    void connect(List<String> addresses, List<String> endpoints) throws IOException {
         servers = addresses;
         ProcessArguments arguments = watchForSecrets();
         background.repeat(
@@ -107,7 +112,7 @@ final class ContainerRun extends ClusterRun {
                     node.processes().forEach(arguments::read);
                     ProcessHandle.current().descendants().forEach(arguments::read);
                 });
-        startApplications(addresses, ContainerNode.IP, WRITE_PAUSE);
+        startApplications(addresses, endpoints, ContainerNode.IP, WRITE_PAUSE);
     }
 
     /** A pod's logs go with the pod, and a lost write could not be traced without them. */
@@ -136,21 +141,23 @@ final class ContainerRun extends ClusterRun {
 
     /** Rolls one server and takes it back, and then rolls all, with both generations of clients. */
     void rollWithARollback(String from, String to, String deployment) throws IOException {
-        addGrpcApplications();
+        initRoll(to, deployment);
+        long began = System.currentTimeMillis();
+        driver.expect(0, "upgrade", HostsDriver.FILE, "--until", "roll-1");
+        driver.expect(0, "upgrade", "rollback", HostsDriver.FILE);
+        assertRelease(from);
+        audit();
+        judgeRoll("one server and back", began);
+        roll(to);
+    }
+
+    void initRoll(String to, String deployment) throws IOException {
+        prepareRoll();
         probe("before");
         driver.init(
                 deployment,
                 "--image=" + CATAMARAN_IMAGE,
                 "--nacos2-image=localhost/nacos-server:" + to);
-        driver.expect(0, "upgrade", HostsDriver.FILE, "--until", "roll-1");
-        driver.expect(0, "upgrade", "rollback", HostsDriver.FILE);
-        assertRelease(from);
-        audit();
-        long began = System.currentTimeMillis();
-        upgradeDirectly();
-        noteFigures("the upgrade alone", began);
-        assertRelease(to);
-        assertNothingLostOrWrong();
     }
 
     /** Each server must be a Nacos of this major version, and no member. */

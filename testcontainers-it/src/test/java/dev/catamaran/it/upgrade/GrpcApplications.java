@@ -13,42 +13,54 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** The part of {@link HostsApplications} with the SDK of 2.x: providers, a consumer, a listener. */
 final class GrpcApplications {
-    /** A gRPC client has one instance in a service, so each provider is a client of its own. */
-    private static final int PROVIDERS = 5;
-
-    private static final List<String> SERVICES =
+    static final List<String> SERVICES =
             Applications.SERVICES.stream().map(name -> "grpc-" + name).toList();
-    static final int STEADY_INSTANCES = PROVIDERS * SERVICES.size();
 
+    /** A gRPC client has one instance in a service, so each provider is a client of its own. */
+    private static final int PROVIDERS = HostsApplications.STEADY_INSTANCES / SERVICES.size();
+
+    private final NacosClient consumer;
     private final Set<String> steady = new TreeSet<>();
     private final Map<String, List<NacosClient.Instance>> view = new ConcurrentHashMap<>();
     private final AtomicLong delivered = new AtomicLong();
 
-    GrpcApplications(Path folder, Map<String, String> login, String config) throws IOException {
-        System.setProperty("com.alibaba.nacos.client.local.ip", Hosts.OPERATOR_IP);
-        NacosClient consumer =
+    /** {@code onList} gets every list that the consumer is told of. */
+    GrpcApplications(
+            Path folder,
+            Map<String, String> login,
+            String config,
+            Consumer<List<NacosClient.Instance>> onList)
+            throws IOException {
+        System.setProperty("com.alibaba.nacos.client.local.ip", Hosts.APPLICATIONS_IP);
+        consumer =
                 NacosClient.connect(
-                        WholeUpgradeIT.CLIENT_2, Hosts.SERVERS, folder.resolve("grpc"), login);
+                        WholeUpgradeIT.CLIENT_2, Hosts.ENDPOINTS, folder.resolve("grpc"), login);
         for (int n = 1; n <= PROVIDERS; n++) {
-            NacosClient provider = consumer.another(Hosts.SERVERS);
+            NacosClient provider = newClient();
             for (String service : SERVICES) {
-                String ip = "127.14.%d.%d".formatted(SERVICES.indexOf(service), n);
+                String ip = steadyIp(SERVICES.indexOf(service), n);
                 HostsApplications.untilAcknowledged(
                         () -> provider.registerEphemeral(service, ip, 8080));
                 steady.add(ip + ":8080");
             }
         }
         for (String service : SERVICES) {
-            consumer.subscribe(service, instances -> view.put(service, instances));
+            consumer.subscribe(
+                    service,
+                    instances -> {
+                        view.put(service, instances);
+                        onList.accept(instances);
+                    });
         }
         NacosConfigClient.connect(
                         WholeUpgradeIT.CLIENT_2,
-                        Hosts.SERVERS,
+                        Hosts.ENDPOINTS,
                         folder.resolve("grpc-reader"),
-                        Hosts.OPERATOR_IP,
+                        Hosts.APPLICATIONS_IP,
                         login)
                 .listen(config, value -> delivered.set(Long.parseLong(value.orElse("0"))));
         await("the gRPC consumer to see every instance")
@@ -56,11 +68,28 @@ final class GrpcApplications {
                 .until(() -> missing().isEmpty());
     }
 
+    static String steadyIp(int service, int provider) {
+        return "127.14.%d.%d".formatted(service, provider);
+    }
+
+    List<String> steadyIps() {
+        return steady.stream().map(address -> address.replace(":8080", "")).toList();
+    }
+
+    /** A client with a connection of its own. */
+    NacosClient newClient() throws IOException {
+        return consumer.another(Hosts.ENDPOINTS);
+    }
+
+    /** The consumer's instances of all services. */
+    List<NacosClient.Instance> view() {
+        return view.values().stream().flatMap(List::stream).toList();
+    }
+
     /** The steady instances that the consumer lacks. */
     List<String> missing() {
         Set<String> missing = new TreeSet<>(steady);
-        view.values().stream()
-                .flatMap(List::stream)
+        view().stream()
                 .filter(one -> one.healthy() && one.enabled())
                 .forEach(one -> missing.remove(one.address()));
         return List.copyOf(missing);

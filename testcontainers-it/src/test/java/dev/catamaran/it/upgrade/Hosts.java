@@ -16,15 +16,23 @@ final class Hosts implements AutoCloseable {
 
     static final List<Integer> NUMBERS = List.of(1, 2, 3);
 
-    /** The applications of the container tests are started with other values for these two. */
+    /** The applications of the container tests are started with other values for these three. */
     static final List<String> SERVERS =
             NUMBERS.stream()
                     .map(n -> System.getProperty("catamaran.it.server" + n, ip(n) + ":8848"))
                     .filter(server -> !server.isEmpty())
                     .toList();
 
-    static final String OPERATOR_IP = System.getProperty("catamaran.it.operator", "10.42.0.1");
+    /** What the clients are given: the servers, or a load balancer in front of them. */
+    static final List<String> ENDPOINTS =
+            List.of(
+                    System.getProperty("catamaran.it.endpoints", String.join(",", SERVERS))
+                            .split(",", -1));
 
+    static final String APPLICATIONS_IP =
+            System.getProperty("catamaran.it.applications", "10.42.0.2");
+
+    static final String OPERATOR_IP = "10.42.0.1";
     static final String ADMIN = "nacos";
     static final String JAVA_8 = "/usr/lib/jvm/java-8-openjdk-amd64";
 
@@ -62,6 +70,11 @@ final class Hosts implements AutoCloseable {
     /** A command that runs in the operator's network namespace. */
     ProcessBuilder asOperator(List<String> command) {
         return new ProcessBuilder(script("run", command));
+    }
+
+    /** A command that runs in the applications' network namespace. */
+    ProcessBuilder asApplication(List<String> command) {
+        return new ProcessBuilder(script("app", command));
     }
 
     /** Runs a shell script as root on a host, and returns its output. */

@@ -1,6 +1,10 @@
 package dev.catamaran.it.upgrade;
 
+import static dev.catamaran.it.upgrade.ExpectedInstances.PORT;
+import static dev.catamaran.it.upgrade.ExpectedInstances.REPLICATION;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.server.NacosApi;
@@ -15,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,15 +31,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The applications of a run on {@link Hosts}. They are a process of their own, because only the
- * operator's network namespace reaches the hosts. The process writes an {@link Observation} per
- * line, and reads requests from standard input: {@code audit}, {@code probe STAGE}, {@link #GRPC}
- * or {@link #END_WRITES}.
+ * The applications of a run on {@link Hosts}. They are a process of their own, because they have
+ * their own network namespace. The process writes an {@link Observation} per line, and reads
+ * requests from standard input: {@code audit}, {@code probe STAGE}, {@link #GRPC}, {@link #EDIT} or
+ * {@link #END_WRITES}.
  */
 final class HostsApplications {
 
@@ -44,21 +48,14 @@ final class HostsApplications {
     static final String OBSERVATIONS = "observations.jsonl";
     static final String STARTED = "started";
     static final String GRPC = "add gRPC applications";
+    static final String EDIT = "edit instances and services";
     static final String END_WRITES = "end the writes";
 
     private static final List<String> SERVICES = Applications.SERVICES;
     private static final List<String> STORES = PersistentWriter.SERVICES;
-    private static final int PORT = 8080;
-
-    /** These and two probes end during a long step, and must stay within allow-missing. */
-    private static final int DEPLOYED_AT_ONCE = 3;
-
     private static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
-
-    /** A new instance counts as live after this time, in which the servers replicate it. */
-    private static final Duration REPLICATION = Duration.ofSeconds(5);
 
     /** Several periods of the full synchronisation of Nacos 1.x. */
     private static final Duration AUDIT_LIMIT = Duration.ofSeconds(60);
@@ -68,6 +65,7 @@ final class HostsApplications {
     private final Recorder clock = new Recorder();
     private final PrintWriter observations;
     private final List<NacosApi> servers = Hosts.SERVERS.stream().map(NacosApi::new).toList();
+    private final List<NacosApi> endpoints = Hosts.ENDPOINTS.stream().map(NacosApi::new).toList();
     private final HostsProbes probes;
     private final NacosClient provider;
     private final NacosClient consumer;
@@ -78,8 +76,8 @@ final class HostsApplications {
     private final List<NacosClient> writers = new ArrayList<>();
 
     private final List<Instance> steady = new ArrayList<>();
-    private final Queue<Instance> deployed = new ArrayDeque<>();
-    private final Map<Instance, Long> liveFrom = new ConcurrentHashMap<>();
+    private final ExpectedInstances expected = new ExpectedInstances();
+    private final List<OperatorEdits> edits = new ArrayList<>();
     private final Map<String, List<NacosClient.Instance>> consumerView = new ConcurrentHashMap<>();
     private final Queue<Instance> acknowledged = new ConcurrentLinkedQueue<>();
     private final AtomicLong published = new AtomicLong();
@@ -92,8 +90,8 @@ final class HostsApplications {
     private final Map<String, String> login;
     private volatile GrpcApplications grpc;
     private volatile boolean writing = true;
-    private int deployments;
     private int writes;
+    private int grpcWrites;
     private long lastSample;
 
     /** Arguments: the folder, whether logins are on, and the pause between persistent writes. */
@@ -106,7 +104,7 @@ final class HostsApplications {
             HostsApplications applications =
                     new HostsApplications(folder, Boolean.parseBoolean(arguments[1]), out);
             applications.start(background, Duration.parse(arguments[2]));
-            applications.serveRequests(background);
+            applications.serveRequests(background, Duration.parse(arguments[2]));
         }
     }
 
@@ -117,7 +115,7 @@ final class HostsApplications {
         if (logins) {
             servers.forEach(Logins::awaitGrants);
             token = Logins.awaitToken(servers.get(0), Hosts.ADMIN);
-            for (NacosApi server : servers) {
+            for (NacosApi server : Stream.concat(servers.stream(), endpoints.stream()).toList()) {
                 server.useToken(token);
             }
         }
@@ -125,19 +123,27 @@ final class HostsApplications {
         this.folder = folder;
         login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
         String version = WholeUpgradeIT.CLIENT_1;
-        provider = NacosClient.connect(version, Hosts.SERVERS, folder.resolve("naming"), login);
+        provider = NacosClient.connect(version, Hosts.ENDPOINTS, folder.resolve("naming"), login);
         // Servers push to this address; the client's default is outside the namespace.
-        System.setProperty("com.alibaba.nacos.client.naming.local.ip", Hosts.OPERATOR_IP);
-        consumer = provider.another(Hosts.SERVERS);
-        for (String server : Hosts.SERVERS) {
+        System.setProperty("com.alibaba.nacos.client.naming.local.ip", Hosts.APPLICATIONS_IP);
+        consumer = provider.another(Hosts.ENDPOINTS);
+        for (String server : Hosts.ENDPOINTS) {
             writers.add(provider.another(List.of(server)));
         }
         publisher =
                 NacosConfigClient.connect(
-                        version, Hosts.SERVERS, folder.resolve("writer"), Hosts.OPERATOR_IP, login);
+                        version,
+                        Hosts.ENDPOINTS,
+                        folder.resolve("writer"),
+                        Hosts.APPLICATIONS_IP,
+                        login);
         listener =
                 NacosConfigClient.connect(
-                        version, Hosts.SERVERS, folder.resolve("reader"), Hosts.OPERATOR_IP, login);
+                        version,
+                        Hosts.ENDPOINTS,
+                        folder.resolve("reader"),
+                        Hosts.APPLICATIONS_IP,
+                        login);
     }
 
     private void start(Background background, Duration writePause) throws IOException {
@@ -149,10 +155,15 @@ final class HostsApplications {
                             provider.registerEphemeral(
                                     instance.service(), instance.ip(), PORT, metadata));
             steady.add(instance);
-            liveFrom.put(instance, clock.now() + REPLICATION.toMillis());
+            expected.registeredSteady(instance.ip(), clock.now());
         }
         for (String service : SERVICES) {
-            consumer.subscribe(service, instances -> consumerView.put(service, instances));
+            consumer.subscribe(
+                    service,
+                    instances -> {
+                        consumerView.put(service, instances);
+                        check(Observation.HTTP, clock.now(), instances);
+                    });
         }
         listener.listen(CONFIG, value -> delivered.set(Long.parseLong(value.orElse("0"))));
         // The servers may still be cold or electing a leader, which is not what a run measures.
@@ -167,11 +178,13 @@ final class HostsApplications {
                 .until(() -> missingAtConsumer().isEmpty());
         lastSample = clock.now();
         background.repeat(Duration.ofMillis(250), this::sampleConsumer);
-        background.repeat(CHANGE_PAUSE, this::deploy);
+        Deployments deployments =
+                new Deployments(Observation.HTTP, List.of(provider), SERVICES, 12, expected);
+        background.repeat(CHANGE_PAUSE, () -> write(deployments.next()));
         background.repeat(CHANGE_PAUSE, this::publish);
         background.repeat(writePause, this::writePersistent);
-        servers.forEach(server -> background.repeat(Duration.ofSeconds(1), () -> poll(server)));
-        servers.forEach(
+        endpoints.forEach(server -> background.repeat(Duration.ofSeconds(1), () -> poll(server)));
+        endpoints.forEach(
                 server -> background.repeat(Duration.ofSeconds(1), () -> readConfig(server)));
     }
 
@@ -182,7 +195,7 @@ final class HostsApplications {
                 .untilAsserted(call::run);
     }
 
-    private void serveRequests(Background background) throws IOException {
+    private void serveRequests(Background background, Duration writePause) throws IOException {
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String request = STARTED; request != null; request = requests.readLine()) {
             long from = clock.now();
@@ -191,7 +204,9 @@ final class HostsApplications {
             } else if (request.startsWith("probe ")) {
                 probe(request.substring("probe ".length()));
             } else if (request.equals(GRPC)) {
-                grpc = new GrpcApplications(folder, login, CONFIG);
+                startGrpc(background, writePause);
+            } else if (request.equals(EDIT)) {
+                edit();
             } else if (request.equals(END_WRITES)) {
                 writing = false;
             }
@@ -200,17 +215,73 @@ final class HostsApplications {
         }
     }
 
-    /** Servers connect to persistent instances, so all addresses are on their own loopback. */
+    private void startGrpc(Background background, Duration writePause) throws IOException {
+        grpc =
+                new GrpcApplications(
+                        folder, login, CONFIG, list -> check(Observation.GRPC, clock.now(), list));
+        grpc.steadyIps().forEach(ip -> expected.registeredSteady(ip, clock.now()));
+        List<NacosClient> clients = List.of(grpc.newClient(), grpc.newClient(), grpc.newClient());
+        Deployments deployments =
+                new Deployments(Observation.GRPC, clients, GrpcApplications.SERVICES, 15, expected);
+        background.repeat(CHANGE_PAUSE, () -> write(deployments.next()));
+        background.repeat(writePause, () -> writePersistentBy(clients.get(0)));
+    }
+
+    /**
+     * Edits three services of each protocol, and waits until every server and consumer has that.
+     */
+    private void edit() throws IOException {
+        for (int n = 1; n <= 3; n++) {
+            OperatorEdits ofHttp =
+                    new OperatorEdits(steady.get(n).service(), "127.16.0." + n, steady.get(n).ip());
+            OperatorEdits ofGrpc =
+                    new OperatorEdits(
+                            GrpcApplications.SERVICES.get(n),
+                            "127.17.0." + n,
+                            GrpcApplications.steadyIp(n, n));
+            ofHttp.apply(provider, servers.get(0));
+            ofGrpc.apply(grpc.newClient(), servers.get(0));
+            edits.addAll(List.of(ofHttp, ofGrpc));
+        }
+        List<String> offline = edits.stream().map(one -> one.offlineIp() + ":" + PORT).toList();
+        await("the edits to spread")
+                .atMost(START_LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .during(REPLICATION)
+                .untilAsserted(
+                        () -> {
+                            servers.forEach(server -> assertThat(lostEdits(server)).isEmpty());
+                            assertThat(Stream.concat(httpView().stream(), grpc.view().stream()))
+                                    .noneMatch(
+                                            one ->
+                                                    one.enabled()
+                                                            && offline.contains(one.address()));
+                        });
+        edits.forEach(one -> expected.takenOffline(one.offlineIp(), clock.now()));
+    }
+
+    private List<String> lostEdits(NacosApi server) {
+        return edits.stream().flatMap(one -> one.lostAt(server).stream()).toList();
+    }
+
     private static Instance instance(List<String> services, int network, int number) {
         return new Instance(
-                services.get(number % services.size()),
-                "127.%d.%d.%d".formatted(network, number / 250, 1 + number % 250));
+                services.get(number % services.size()), ExpectedInstances.ip(network, number));
+    }
+
+    private List<NacosClient.Instance> httpView() {
+        return consumerView.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Records what a consumer's or a server's list must not show. */
+    private void check(String source, long time, List<NacosClient.Instance> list) {
+        expected.unexpected(list, time)
+                .forEach((kind, ips) -> observe(kind, time, source, "", ips));
     }
 
     private List<String> missingAtConsumer() {
         Set<String> seen = new HashSet<>();
-        consumerView.values().stream()
-                .flatMap(List::stream)
+        httpView().stream()
                 .filter(one -> one.healthy() && one.enabled())
                 .forEach(one -> seen.add(one.address()));
         return steady.stream()
@@ -223,28 +294,11 @@ final class HostsApplications {
         long from = lastSample;
         lastSample = clock.now();
         observe(Kind.CONSUMER_SAMPLE, from, "", "", missingAtConsumer());
+        check(Observation.HTTP, lastSample, httpView());
         if (grpc != null) {
             observe(Kind.GRPC_SAMPLE, from, "", "", grpc.missing());
+            check(Observation.GRPC, lastSample, grpc.view());
         }
-    }
-
-    private void deploy() {
-        long from = clock.now();
-        Instance next = instance(SERVICES, 12, deployments++);
-        List<String> errors =
-                attempt(
-                        () -> {
-                            provider.registerEphemeral(next.service(), next.ip(), PORT);
-                            liveFrom.put(next, clock.now() + REPLICATION.toMillis());
-                        });
-        deployed.add(next);
-        if (deployed.size() > DEPLOYED_AT_ONCE) {
-            Instance old = deployed.remove();
-            liveFrom.remove(old);
-            errors.addAll(
-                    attempt(() -> provider.deregisterEphemeral(old.service(), old.ip(), PORT)));
-        }
-        observe(Kind.DEPLOYMENT, from, "", next.ip(), errors);
     }
 
     private void publish() {
@@ -267,7 +321,7 @@ final class HostsApplications {
 
     /** The config client tries no other server after an unknown host, and does not say so. */
     private static List<String> serversWithoutAnAddress() {
-        return Hosts.SERVERS.stream()
+        return Hosts.ENDPOINTS.stream()
                 .map(server -> server.substring(0, server.lastIndexOf(':')))
                 .filter(host -> new InetSocketAddress(host, 0).isUnresolved())
                 .map(host -> "no DNS record for " + host)
@@ -289,9 +343,9 @@ final class HostsApplications {
             int index = (number + number / STORES.size() + i) % writers.size();
             try {
                 writers.get(index).register(next.service(), next.ip(), PORT, Map.of());
-                acknowledgedBy = Hosts.SERVERS.get(index);
+                acknowledgedBy = Hosts.ENDPOINTS.get(index);
             } catch (IOException e) {
-                errors.add(Hosts.SERVERS.get(index) + ": " + e.getMessage());
+                errors.add(Hosts.ENDPOINTS.get(index) + ": " + e.getMessage());
             }
         }
         boolean ok = !acknowledgedBy.isEmpty();
@@ -309,6 +363,21 @@ final class HostsApplications {
         }
     }
 
+    /** The SDK of 2.x sends this over gRPC to Nacos 2.3 and later, and over HTTP before. */
+    private void writePersistentBy(NacosClient client) {
+        if (!writing) {
+            return;
+        }
+        long from = clock.now();
+        Instance next = instance(STORES, 24, grpcWrites++);
+        List<String> errors =
+                attempt(() -> client.register(next.service(), next.ip(), PORT, Map.of()));
+        observe(Kind.PERSISTENT_WRITE, from, Observation.GRPC, next.ip(), errors);
+        if (errors.isEmpty()) {
+            acknowledged.add(next);
+        }
+    }
+
     /** Records which live instances a server lacks. A refusal is no list: clients try elsewhere. */
     private void poll(NacosApi server) {
         long from = clock.now();
@@ -318,15 +387,13 @@ final class HostsApplications {
         } catch (IOException down) {
             return;
         }
-        List<String> missing = new ArrayList<>();
+        List<String> missing;
         try {
             Set<Instance> healthy = list(server, SERVICES, true);
-            liveFrom.forEach(
-                    (instance, since) -> {
-                        if (since <= from && !healthy.contains(instance)) {
-                            missing.add(instance.ip());
-                        }
-                    });
+            if (grpc != null) {
+                healthy.addAll(list(server, GrpcApplications.SERVICES, true));
+            }
+            missing = expected.missing(healthy.stream().map(Instance::ip).collect(toSet()), from);
         } catch (IOException refused) {
             long now = clock.now();
             write(
@@ -335,6 +402,10 @@ final class HostsApplications {
             return;
         }
         observe(Kind.LISTING, from, server.address(), role, missing);
+        List<String> steadyMissing = missing.stream().filter(expected::isSteady).toList();
+        if (!steadyMissing.isEmpty()) {
+            observe(Kind.STEADY_MISSING, from, server.address(), role, steadyMissing);
+        }
     }
 
     /** A refusal is no answer: clients try elsewhere. */
@@ -375,10 +446,11 @@ final class HostsApplications {
                 : "member";
     }
 
-    private static Set<Instance> list(NacosApi server, List<String> services, boolean healthyOnly)
+    private Set<Instance> list(NacosApi server, List<String> services, boolean healthyOnly)
             throws IOException {
         Set<Instance> found = new HashSet<>();
         for (String service : services) {
+            long from = clock.now();
             NacosApi.Reply reply =
                     server.get(
                             "/v1/ns/instance/list",
@@ -386,11 +458,18 @@ final class HostsApplications {
             if (!reply.isOk()) {
                 throw new IOException(reply.toString());
             }
+            List<NacosClient.Instance> listed = new ArrayList<>();
             for (JsonNode host : JsonMapper.shared().readTree(reply.text()).path("hosts")) {
-                if (!healthyOnly || host.path("healthy").asBoolean(false)) {
-                    found.add(new Instance(service, host.path("ip").asString()));
+                String ip = host.path("ip").asString();
+                boolean healthy = host.path("healthy").asBoolean(false);
+                listed.add(
+                        new NacosClient.Instance(
+                                ip + ":" + PORT, healthy, host.path("enabled").asBoolean(true)));
+                if (!healthyOnly || healthy) {
+                    found.add(new Instance(service, ip));
                 }
             }
+            check(server.address(), from, listed);
         }
         return found;
     }
@@ -398,26 +477,30 @@ final class HostsApplications {
     /** Checks that what was acknowledged so far has reached every server, and the listener. */
     private void audit() {
         long from = clock.now();
-        List<Instance> expected = List.copyOf(acknowledged);
+        List<Instance> written = List.copyOf(acknowledged);
         long value = published.get();
-        Map<String, List<String>> lacking = lacking(expected);
+        Map<String, List<String>> lacking = lacking(written);
         while ((!lacking.isEmpty() || delivered() < value)
                 && clock.now() < from + AUDIT_LIMIT.toMillis()) {
             clock.idle(Duration.ofSeconds(2));
-            lacking = lacking(expected);
+            lacking = lacking(written);
         }
         lacking.forEach((ip, where) -> observe(Kind.LOST_WRITE, from, "", ip, where));
         List<String> late =
                 delivered() < value ? List.of("the listener lacks " + value) : List.of();
         observe(Kind.CONFIG_DELIVERY, from, "", CONFIG, late);
+        if (!edits.isEmpty()) {
+            servers.forEach(
+                    server -> observe(Kind.EDITS, from, server.address(), "", lostEdits(server)));
+        }
     }
 
-    private Map<String, List<String>> lacking(List<Instance> expected) {
+    private Map<String, List<String>> lacking(List<Instance> written) {
         Map<String, List<String>> lacking = new TreeMap<>();
         for (NacosApi server : servers) {
             Set<Instance> found = new HashSet<>();
             boolean answered = attempt(() -> found.addAll(list(server, STORES, false))).isEmpty();
-            for (Instance instance : expected) {
+            for (Instance instance : written) {
                 if (!found.contains(instance)) {
                     lacking.computeIfAbsent(instance.ip(), ip -> new ArrayList<>())
                             .add(server.address() + (answered ? "" : " (no answer)"));
@@ -439,7 +522,7 @@ final class HostsApplications {
         }
     }
 
-    private static List<String> attempt(Recorder.Call call) {
+    static List<String> attempt(Recorder.Call call) {
         List<String> errors = new ArrayList<>();
         try {
             call.run();

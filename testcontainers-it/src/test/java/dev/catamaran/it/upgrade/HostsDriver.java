@@ -34,6 +34,7 @@ final class HostsDriver {
     private final Path folder;
     private final Map<String, String> environment;
     private final Consumer<String> notes;
+    private String settle = System.getProperty("catamaran.it.settle", "");
     private int commands;
 
     HostsDriver(
@@ -67,6 +68,11 @@ final class HostsDriver {
         return folder;
     }
 
+    /** Makes {@link #init} ignore {@code catamaran.it.settle}. */
+    void keepDefaultSettle() {
+        settle = "";
+    }
+
     /** Writes the file with {@code upgrade init}, and shortens its soak. */
     void init(String... options) throws IOException {
         expect(
@@ -76,7 +82,6 @@ final class HostsDriver {
         if (Files.readString(folder.resolve(FILE)).contains("\nsoak:")) {
             set("soak", SOAK);
         }
-        String settle = System.getProperty("catamaran.it.settle", "");
         if (!settle.isEmpty()) {
             set("settle", settle);
         }
@@ -143,7 +148,7 @@ final class HostsDriver {
             await(name)
                     .atMost(LIMIT)
                     .pollInSameThread()
-                    .pollInterval(Duration.ofMillis(500))
+                    .pollInterval(Duration.ofMillis(200))
                     .until(
                             () -> {
                                 boolean ended = !tool.process().isAlive();

@@ -1,6 +1,7 @@
 package dev.catamaran.it.upgrade;
 
 import static dev.catamaran.it.upgrade.Observation.time;
+import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import dev.catamaran.history.instances.Recording;
@@ -71,14 +72,52 @@ record HostsFigures(List<Observation> observations) {
     }
 
     double instanceSecondsMissingPer100() {
-        return instanceSecondsMissing() * 100 / HostsApplications.STEADY_INSTANCES;
+        return instanceSecondsMissingPer100(Kind.CONSUMER_SAMPLE);
     }
 
-    /** From the start of a failed persistent write until one is acknowledged, or the run ends. */
+    double instanceSecondsMissingPer100(Kind samples) {
+        return instanceSecondsMissing(samples) * 100 / HostsApplications.STEADY_INSTANCES;
+    }
+
+    /** The distinct instances or edits that observations of this kind found wrong. */
+    List<String> problems(Kind kind) {
+        return failed(kind).stream().flatMap(one -> one.problems().stream()).distinct().toList();
+    }
+
+    /** Each SDK call that threw, with time and error. One that another server took did not fail. */
+    List<String> failedCalls() {
+        List<String> calls = new ArrayList<>();
+        for (Observation one : where(call -> !call.ok())) {
+            String call =
+                    "%s %s %s %s: "
+                            .formatted(time(one.from()), one.kind(), one.server(), one.subject());
+            if (one.kind() == Kind.DEPLOYMENT) {
+                one.problems().forEach(error -> calls.add(call + error));
+            } else if (one.kind() == Kind.PERSISTENT_WRITE || one.kind() == Kind.CONFIG_PUBLISH) {
+                calls.add(call + one.problems());
+            }
+        }
+        return calls.stream().map(call -> call.replaceAll("\\s+", " ")).toList();
+    }
+
+    /**
+     * From the start of a failed persistent write until that client's next success, or the run
+     * ends.
+     */
     double longestWriteOutageSeconds() {
+        return all(Kind.PERSISTENT_WRITE).stream()
+                .collect(partitioningBy(write -> write.server().equals(Observation.GRPC)))
+                .values()
+                .stream()
+                .mapToDouble(HostsFigures::longestOutageSeconds)
+                .max()
+                .orElse(0);
+    }
+
+    private static double longestOutageSeconds(List<Observation> writes) {
         long longest = 0;
         long since = Recording.NEVER;
-        for (Observation write : all(Kind.PERSISTENT_WRITE)) {
+        for (Observation write : writes) {
             if (!write.ok()) {
                 since = Math.min(since, write.from());
             }
@@ -137,11 +176,20 @@ record HostsFigures(List<Observation> observations) {
         if (!all(Kind.GRPC_SAMPLE).isEmpty()) {
             lines.add(
                     format(
-                            "gRPC consumer: %.1f instance-seconds missing, of %d steady instances",
+                            "gRPC consumer: %.1f instance-seconds missing, %.1f per 100 steady"
+                                    + " instances",
                             instanceSecondsMissing(Kind.GRPC_SAMPLE),
-                            GrpcApplications.STEADY_INSTANCES));
+                            instanceSecondsMissingPer100(Kind.GRPC_SAMPLE)));
             addExamples(lines, failed(Kind.GRPC_SAMPLE));
         }
+        addProblems(lines, "steady instances that a server's list lacked", Kind.STEADY_MISSING);
+        addProblems(lines, "instances listed twice", Kind.LISTED_TWICE);
+        addProblems(lines, "ended instances still listed after 15 s", Kind.ENDED_LISTED);
+        if (!all(Kind.EDITS).isEmpty() || !all(Kind.OFFLINE_IN_SERVICE).isEmpty()) {
+            addProblems(lines, "offline instances seen in service", Kind.OFFLINE_IN_SERVICE);
+            addFailures(lines, "audits of a server that lacked an edit", Kind.EDITS);
+        }
+        lines.add("failed SDK calls: " + failedCalls().size());
         addFailures(lines, "configs read wrong", Kind.CONFIG_READ);
         addFailures(lines, "config publishes failed", Kind.CONFIG_PUBLISH);
         addFailures(lines, "audits with a stale config listener", Kind.CONFIG_DELIVERY);
@@ -173,6 +221,11 @@ record HostsFigures(List<Observation> observations) {
 
     private void addFailures(List<String> lines, String title, Kind kind) {
         lines.add(count(title, kind));
+        addExamples(lines, failed(kind));
+    }
+
+    private void addProblems(List<String> lines, String title, Kind kind) {
+        lines.add(title + ": " + problems(kind).size());
         addExamples(lines, failed(kind));
     }
 

@@ -36,6 +36,37 @@ class HostsFiguresTest {
     }
 
     @Test
+    void anotherClientsSuccessEndsNoOutage() {
+        Observation other =
+                new Observation(
+                        Kind.PERSISTENT_WRITE,
+                        1_000,
+                        1_100,
+                        Observation.GRPC,
+                        "2",
+                        true,
+                        List.of());
+
+        assertThat(
+                        of(write(0, "1", false), other, write(4_000, "3", true))
+                                .longestWriteOutageSeconds())
+                .isEqualTo(4.5);
+    }
+
+    @Test
+    void aDeploymentIsTwoCallsAndAWriteIsOneHoweverManyServersRefuse() {
+        HostsFigures figures =
+                of(
+                        lacking(Kind.DEPLOYMENT, 0, "1", "register", "deregister"),
+                        lacking(Kind.PERSISTENT_WRITE, 0, "2", "a", "b", "c"),
+                        lacking(Kind.CONFIG_PUBLISH, 0, "3", "refused"),
+                        lacking(Kind.LISTING, 0, Observation.NACOS, "1"),
+                        write(0, "4", true));
+
+        assertThat(figures.failedCalls()).hasSize(4);
+    }
+
+    @Test
     void anOutageThatNeverEndsCounts() {
         HostsFigures figures = of(write(0, "1", false), write(20_000, "2", false));
 

@@ -59,7 +59,11 @@ final class HostsRun extends ClusterRun {
             run.processes = new HostsProcesses(hosts, run.watchForSecrets());
             background.repeat(Duration.ofSeconds(1), run.processes::sample);
             try {
-                run.startApplications(setup.servers(), Hosts.OPERATOR_IP, setup.writePause());
+                run.startApplications(
+                        setup.servers(),
+                        setup.servers(),
+                        Hosts.APPLICATIONS_IP,
+                        setup.writePause());
                 scenario.play(run);
             } finally {
                 run.stopApplications();
@@ -93,6 +97,11 @@ final class HostsRun extends ClusterRun {
     @Override
     ProcessBuilder asOperator(List<String> command) {
         return hosts.asOperator(command);
+    }
+
+    @Override
+    ProcessBuilder asApplication(List<String> command) {
+        return hosts.asApplication(command);
     }
 
     @Override

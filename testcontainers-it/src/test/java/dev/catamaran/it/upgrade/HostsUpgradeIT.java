@@ -198,6 +198,10 @@ class HostsUpgradeIT {
                         run.probe("after the rollback from " + step);
                         run.audit();
                         assertVersion(run, "1\\.");
+                        // the later rollback stops every server
+                        if (step.equals("catamaran-1")) {
+                            run.assertFewMissed("the first rollback", run.figures());
+                        }
                     }
                     run.assertNothingLost();
                     run.softly.assertThat(run.figures().failed(Kind.PROBE)).as("probes").isEmpty();

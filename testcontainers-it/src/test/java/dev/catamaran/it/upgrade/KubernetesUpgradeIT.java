@@ -116,6 +116,27 @@ class KubernetesUpgradeIT {
     }
 
     @Test
+    @Upgrades(value = "rolling, 2.2.3 to 2.5", on = UpgradePlatform.KUBERNETES)
+    void rollBehindAClusterIp() throws IOException {
+        Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
+        ContainerRun.play(
+                "kubernetes-cluster-ip",
+                "2.2.3",
+                PROGRAMS,
+                run -> {
+                    start(run, "chart", manifests);
+                    run.node.shell("kubectl rollout status statefulset/nacos --timeout=10m");
+                    String ip =
+                            run.node.shell(
+                                    "kubectl get service nacos-cs -o 'jsonpath={.spec.clusterIP}'");
+                    run.connect(pods("nacos-hs"), List.of(ip + ":8848"));
+                    run.initRoll("2.5.1", "--statefulset=nacos");
+                    run.roll("2.5.1");
+                },
+                KubernetesUpgradeIT::saveLogs);
+    }
+
+    @Test
     @Upgrades(value = "single, 1.4.2 to 2.5", on = UpgradePlatform.KUBERNETES)
     void singleServerOfTheChart() throws IOException {
         Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * One thing that {@link HostsApplications} did or saw. Times are epoch milliseconds.
  *
- * @param server the server that answered, or empty
+ * @param server the server that answered, the protocol of a client that chose one, or empty
  * @param problems the errors of a call, or the instances that a list lacked
  */
 record Observation(
@@ -30,7 +30,18 @@ record Observation(
         CONFIG_DELIVERY,
         /** A server's answer for the config; wrong if it is absent or 5 s behind a publish. */
         CONFIG_READ,
+        /** A registration and a deregistration; each problem is a failed call. */
         DEPLOYMENT,
+        /** The instances that a consumer's or a server's list had more than once. */
+        LISTED_TWICE,
+        /** The instances that a list had as enabled after an operator took them offline. */
+        OFFLINE_IN_SERVICE,
+        /** The instances that a list still had 15 s after their deregistration. */
+        ENDED_LISTED,
+        /** The steady instances among those that a {@link #LISTING} lacked. */
+        STEADY_MISSING,
+        /** The {@link OperatorEdits} that an audit did not find at a server. */
+        EDITS,
         /** As {@link #CONSUMER_SAMPLE}, for the consumer and the providers that use gRPC. */
         GRPC_SAMPLE,
         /** The steady instances that the consumer lacked between two samples. */
@@ -44,6 +55,8 @@ record Observation(
     }
 
     static final String NACOS = "Nacos";
+    static final String HTTP = "HTTP";
+    static final String GRPC = "gRPC";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneOffset.UTC);

@@ -9,13 +9,14 @@ import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
+import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,44 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RollingUpgradeIT {
     private static final String TARGET = "2.5.1";
     private static final String LAST = "3.0.3";
+    private static final int FAILED_CALLS = 17;
+
+    /** Nacos deletes the edits of a closed connection's instances a minute or more later. */
+    private static final Duration AFTERMATH = Duration.ofMinutes(5);
+
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
+
+    @Test
+    @Upgrades(value = "rolling, 2.0.3 to 2.5", on = UpgradePlatform.HOSTS)
+    void from203Aged() throws IOException {
+        HostsRun.play("roll-2.0.3", aged("2.0.3"), RollingUpgradeIT::rollAged);
+    }
+
+    @Test
+    @Upgrades(value = "rolling, 2.2.3 to 2.5", on = UpgradePlatform.HOSTS)
+    void from223Aged() throws IOException {
+        HostsRun.play("roll-2.2.3", aged("2.2.3"), RollingUpgradeIT::rollAged);
+    }
+
+    @Test
+    @Upgrades(value = "rolling, 2.0.3 to 2.5", on = UpgradePlatform.HOSTS)
+    void from203WithFaults() throws IOException {
+        HostsRun.play(
+                "roll-2.0.3-faults",
+                aged("2.0.3"),
+                run -> {
+                    run.prepareRoll();
+                    init(run, TARGET);
+                    undoABadNode(run);
+                    long from = System.currentTimeMillis();
+                    killWhilePushesAreHeld(run);
+                    run.softly.assertThat(run.upgradeDirectly()).contains("resuming job");
+                    run.assertRelease(TARGET);
+                    run.judgeRoll("the killed and the resumed run", from);
+                    assertEnabledUnits(run, "nacos-" + TARGET);
+                    restartWithAChangedSetting(run);
+                });
+    }
 
     @Test
     @Upgrades(value = "rolling, 2.0.4 to 2.5", on = UpgradePlatform.HOSTS)
@@ -40,12 +79,11 @@ class RollingUpgradeIT {
                         "logins=file",
                         "earlier=" + HostsSupplies.archive("1.4.2")),
                 run -> {
-                    init(run, TARGET, "2.2.3", "2.3.2");
+                    init(run, TARGET, "2.2.3");
                     run.driver.expect(0, "upgrade", FILE, "--yes", "--until", "double-write");
                     run.audit();
-                    run.addGrpcApplications();
-                    undoABadNode(run);
-                    roll(run, TARGET);
+                    run.prepareRoll();
+                    run.roll(TARGET);
                     run.driver.expect(
                             0,
                             "export",
@@ -68,35 +106,9 @@ class RollingUpgradeIT {
                 "roll-2.1.2",
                 stock("2.1.2", FORM_SIZE, "logins=off", "start=script"),
                 run -> {
-                    run.addGrpcApplications();
-                    init(run, TARGET, "2.2.3", "2.3.2");
-                    roll(run, TARGET);
-                });
-    }
-
-    @Test
-    @Upgrades(value = "rolling, 2.2.3 to 2.5", on = UpgradePlatform.HOSTS)
-    void from223WithAKill() throws IOException {
-        HostsRun.play(
-                "roll-2.2.3",
-                stock("2.2.3", FORM_SIZE, "logins=file"),
-                run -> {
-                    run.addGrpcApplications();
-                    init(run, TARGET, "2.3.2");
-                    run.softly
-                            .assertThat(run.driver.expect(0, "upgrade", "check", FILE).text())
-                            .as("the clients")
-                            .contains(
-                                    "Nacos-Java-Client 2.5.2 over gRPC",
-                                    "Nacos-Java-Client 1.4.7 over HTTP");
-                    long from = System.currentTimeMillis();
-                    run.driver.killWhen(
-                            Pattern.compile("(?s)roll-2: .*prepare-new").asPredicate(),
-                            "upgrade",
-                            FILE,
-                            "--yes");
-                    run.softly.assertThat(roll(run, TARGET)).contains("resuming job");
-                    run.noteFigures("to 2.5, with the kill", from);
+                    run.prepareRoll();
+                    init(run, TARGET);
+                    run.roll(TARGET);
                 });
     }
 
@@ -107,9 +119,9 @@ class RollingUpgradeIT {
                 "roll-2.5.1",
                 stock(TARGET, FORM_SIZE, "logins=file"),
                 run -> {
-                    run.addGrpcApplications();
+                    run.prepareRoll();
                     init(run, LAST);
-                    roll(run, LAST);
+                    run.roll(LAST);
                 });
     }
 
@@ -128,18 +140,125 @@ class RollingUpgradeIT {
         run.driver.init(options.toArray(String[]::new));
     }
 
-    private static String roll(HostsRun run, String target) throws IOException {
+    private static HostsRun.Setup aged(String version) {
+        return stock(version, FORM_SIZE, "logins=file", "aged=yes");
+    }
+
+    private static void rollAged(HostsRun run) throws IOException {
+        run.prepareRoll();
+        run.driver.keepDefaultSettle();
+        init(run, TARGET);
+        run.softly
+                .assertThat(run.driver.expect(0, "upgrade", "check", FILE).text())
+                .as("the clients")
+                .contains("Nacos-Java-Client 2.5.2 over gRPC", "Nacos-Java-Client 1.4.7 over HTTP");
         long from = System.currentTimeMillis();
-        String output = run.upgradeDirectly();
-        run.noteFigures("to " + target, from);
-        run.assertRelease(target);
-        run.assertNothingLostOrWrong();
-        return output;
+        Tool ended = run.driver.expect(0, "upgrade", FILE, "--yes");
+        noteRestarts(run, from);
+        run.finish(ended);
+        auditAftermath(run, from);
+        run.assertRelease(TARGET);
+        run.judgeRoll("with five more minutes", from);
+        assertOneRestartEach(run, from);
+        run.softly
+                .assertThat(run.figures().since(from).failedCalls().size())
+                .as("failed SDK calls")
+                .isLessThanOrEqualTo(FAILED_CALLS);
+    }
+
+    private static void auditAftermath(HostsRun run, long from) throws IOException {
+        run.noteFigures("the roll", from);
+        new Recorder().idle(AFTERMATH);
+        run.audit();
+    }
+
+    private static void noteRestarts(HostsRun run, long from) throws IOException {
+        NacosUnits units = new NacosUnits(run.hosts);
+        double minutes = (System.currentTimeMillis() - units.firstStopSince(from)) / 60_000.0;
+        String figures =
+                String.format(
+                        Locale.ROOT,
+                        "restarts: %d; minutes from the first stop: %.1f",
+                        units.startsSince(from),
+                        minutes);
+        run.note(figures);
+        Witness.figure("cluster " + run.folder.getFileName(), "restarts", figures);
+    }
+
+    private static void assertOneRestartEach(HostsRun run, long from) throws IOException {
+        run.softly
+                .assertThat(new NacosUnits(run.hosts).startsSince(from))
+                .as("restarts")
+                .isEqualTo(3);
+        assertEnabledUnits(run, "nacos-" + TARGET);
+    }
+
+    private static void assertEnabledUnits(HostsRun run, String unit) throws IOException {
+        for (int host : Hosts.NUMBERS) {
+            run.softly
+                    .assertThat(new NacosUnits(run.hosts).enabled(host))
+                    .as("enabled units of host %d", host)
+                    .containsExactly(unit + ".service");
+        }
+    }
+
+    private static void killWhilePushesAreHeld(HostsRun run) throws IOException {
+        run.driver.killWhen(output -> output.contains("holding pushes"), "upgrade", FILE, "--yes");
+        Recorder clock = new Recorder();
+        long killed = clock.now();
+        List<String> held = heldPushesAndClosedPorts(run);
+        run.note("at the kill: " + held);
+        run.softly.assertThat(held).as("what the killed driver held").isNotEmpty();
+        while (!held.isEmpty() && clock.now() + 1_000 <= killed + RECOVERY_LIMIT.toMillis()) {
+            clock.idle(Duration.ofSeconds(1));
+            held = heldPushesAndClosedPorts(run);
+        }
+        run.note("%d ms after the kill: %s".formatted(clock.now() - killed, held));
+        run.softly.assertThat(held).as("still held a minute after the kill").isEmpty();
+    }
+
+    private static List<String> heldPushesAndClosedPorts(HostsRun run) throws IOException {
+        String script =
+                """
+                for ip; do
+                    curl --noproxy '*' -sm 2 "http://$ip:8848/nacos/v1/ns/operator/switches" |
+                        grep -q '"pushEnabled":true' || echo "pushes of $ip"
+                    for port in 8848 9848; do
+                        timeout 1 bash -c ": </dev/tcp/$ip/$port" 2>/dev/null || echo "$ip:$port"
+                    done
+                done
+                """;
+        List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+        Hosts.NUMBERS.forEach(host -> command.add(Hosts.ip(host)));
+        return Hosts.execute(run.asApplication(command)).lines().toList();
+    }
+
+    /** Nacos rereads many settings while it runs, but Tomcat reads this one only at its start. */
+    private static void restartWithAChangedSetting(HostsRun run) throws IOException {
+        String properties = "/opt/nacos-" + TARGET + "/conf/application.properties";
+        for (int host : Hosts.NUMBERS) {
+            run.hosts.on(host, "sed -i '$a server.server-header=changed' " + properties);
+        }
+        long from = System.currentTimeMillis();
+        Tool ended = run.driver.expect(0, "upgrade", "restart", FILE, "--yes");
+        noteRestarts(run, from);
+        run.finish(ended);
+        for (int host : Hosts.NUMBERS) {
+            run.softly
+                    .assertThat(
+                            run.hosts.on(host, "curl -sIm 10 " + Hosts.ip(host) + ":8848/nacos/"))
+                    .as("the headers of host %d", host)
+                    .contains("Server: changed");
+        }
+        run.assertRelease(TARGET);
+        run.judgeRoll("the restart", from);
+        assertOneRestartEach(run, from);
     }
 
     /** The first new server starts, and then ends. No check can see the fault. */
     private static void undoABadNode(HostsRun run) throws IOException {
-        String dropIn = "/etc/systemd/system/nacos-2.2.3.service.d";
+        long from = System.currentTimeMillis();
+        String dropIn = "/etc/systemd/system/nacos-" + TARGET + ".service.d";
         for (int host : Hosts.NUMBERS) {
             run.hosts.on(
                     host,
@@ -148,11 +267,11 @@ class RollingUpgradeIT {
                     : >/run/fault-times
                     cat >%1$s/fault.conf <<'END'
                     [Service]
-                    ExecStartPost=+systemd-run sh -c 'until curl -fs %2$s:8848/nacos/v1/ns/operator/metrics; do sleep 1; done; sleep 5; date +%%%%s000 >/run/fault-times; systemctl kill --kill-who=main -s KILL nacos-2.2.3'
+                    ExecStartPost=+systemd-run sh -c 'until curl -fs %2$s:8848/nacos/v1/ns/operator/metrics; do sleep 1; done; sleep 5; date +%%%%s000 >/run/fault-times; systemctl kill --kill-who=main -s KILL nacos-%3$s'
                     Restart=no
                     END
                     """
-                            .formatted(dropIn, Hosts.ip(host)));
+                            .formatted(dropIn, Hosts.ip(host), TARGET));
         }
         run.expectUndo(
                 "SERVER_ENDS",
@@ -160,29 +279,40 @@ class RollingUpgradeIT {
                 () -> {
                     long ended = PlantedFault.MEMBER_ENDS.harmBegan(run.hosts, run.figures());
                     for (int host : Hosts.NUMBERS) {
-                        run.hosts.on(host, "rm -r " + dropIn);
+                        run.hosts.on(host, "rm -r " + dropIn + "; systemctl daemon-reload");
                     }
                     return ended;
                 });
-        run.assertRelease("2.0.4");
+        run.assertRelease("2.0.3");
+        run.judgeRoll("the undo", from);
+        assertEnabledUnits(run, "nacos");
     }
 
     /** The baseline: the same cluster and applications, rolled straight to the target by hand. */
     @ParameterizedTest
-    @CsvSource({"2.0.4,2.5.1,file", "2.1.2,2.5.1,off", "2.2.3,2.5.1,file", "2.5.1,3.0.3,file"})
+    @CsvSource({
+        "2.0.3,2.5.1,file,yes",
+        "2.1.2,2.5.1,off,no",
+        "2.2.3,2.5.1,file,yes",
+        "2.5.1,3.0.3,file,no"
+    })
     @Tag("control")
-    void plainRoll(String version, String target, String logins) throws IOException {
+    void plainRoll(String version, String target, String logins, String aged) throws IOException {
         HostsRun.play(
                 "plain-" + version,
-                stock(version, FORM_SIZE, "logins=" + logins),
+                stock(version, FORM_SIZE, "logins=" + logins, "aged=" + aged),
                 run -> {
-                    run.addGrpcApplications();
+                    run.prepareRoll();
                     HostsUpgradeIT.applySchema(run);
+                    long from = System.currentTimeMillis();
                     for (int host : Hosts.NUMBERS) {
                         replaceByHand(run, host, target);
                         new Recorder().idle(Duration.ofSeconds(30));
                     }
+                    noteRestarts(run, from);
                     run.audit();
+                    auditAftermath(run, from);
+                    run.noteFigures("with five more minutes", from);
                     run.assertRelease(target);
                 });
     }

@@ -1,0 +1,48 @@
+package dev.catamaran.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.it.upgrade.Observation.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class RollJudgeTest {
+    private static Observation seen(Kind kind, long millis, String... problems) {
+        return new Observation(kind, 0, millis, "", "", problems.length == 0, List.of(problems));
+    }
+
+    private static List<String> violationsWith(Observation one) {
+        return RollJudge.violations(
+                new HostsFigures(
+                        List.of(
+                                seen(Kind.CONSUMER_SAMPLE, 1),
+                                seen(Kind.GRPC_SAMPLE, 1),
+                                one,
+                                seen(Kind.EDITS, 1))));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONSUMER_SAMPLE", "GRPC_SAMPLE"})
+    void eachConsumerMayMissTwoInstanceSecondsPer100(Kind consumer) {
+        assertThat(violationsWith(seen(consumer, 600, "a", "b"))).isEmpty();
+        assertThat(violationsWith(seen(consumer, 601, "a", "b"))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LISTED_TWICE", "OFFLINE_IN_SERVICE", "STEADY_MISSING", "EDITS"})
+    void oneWrongAnswerFailsTheRoll(Kind kind) {
+        assertThat(violationsWith(seen(kind, 1, "a"))).containsExactly(kind + ": [a]");
+    }
+
+    @Test
+    void endedInstancesAreOnlyReported() {
+        assertThat(violationsWith(seen(Kind.ENDED_LISTED, 1, "a"))).isEmpty();
+    }
+
+    @Test
+    void aPeriodWithoutObservationsFails() {
+        assertThat(RollJudge.violations(new HostsFigures(List.of()))).hasSize(3);
+    }
+}
