@@ -322,6 +322,9 @@ age() {
     for n in $HOSTS; do
         on "$n" systemctl stop nacos
         rm -r "$dir/host$n/root/opt/nacos/logs"
+        # Nacos 2.0 falls back to the 1.x store if a peer is late. It then waits for every peer's
+        # readyToUpgrade, which one that started with this file never reports.
+        rm -f "$dir/host$n/root/opt/nacos/data/upgrade.state"
     done
     start_servers "$nacos"
     await_2x_store
