@@ -4,7 +4,7 @@ package dev.catamaran.history.instances;
 public enum Allowance {
     /** Servers and clients share one machine's processors. */
     SCHEDULING,
-    /** A change passes through a Nacos server, or Nacos checks the heartbeats. */
+    /** A change passes through a Nacos server, or Nacos checks the heartbeats or connection. */
     BESIDE_NACOS,
     /** A stopping Nacos server may not have passed a write on. */
     NACOS_STOPPING,

@@ -44,6 +44,11 @@ final class Deadlines {
     private static final long CLOSED_CONNECTION_MS = 6_000;
     private static final long SILENCE_MS = 31_000;
     private static final long SILENCE_UNDER_NACOS_MS = 40_000;
+
+    /** Nacos takes up to 33 s to close a silent connection. */
+    private static final long SILENT_CONNECTION_AT_NACOS_MS = 33_000 + CLOSED_CONNECTION_MS;
+
+    private static final long HEARTBEAT_INTERVAL_MS = 5_000;
     private static final long MEMBERSHIP_CHANGE_MS = 30_000;
     private static final long INHERITED_BY_NACOS_1_MS = 60_000;
 
@@ -120,8 +125,12 @@ final class Deadlines {
         long timeout = CLOSED_CONNECTION_MS;
         if (beats && besideNacos(died, died + SILENCE_MS)) {
             timeout = SILENCE_UNDER_NACOS_MS;
-        } else if (beats || instance.ending() == Ending.HOST_LOST) {
+        } else if (beats) {
             timeout = SILENCE_MS;
+        } else if (instance.ending() == Ending.HOST_LOST) {
+            // The recording does not say which server held the connection; Nacos 1.x holds none.
+            boolean atNacos = granted.contains(BESIDE_NACOS) && run.ran(Role.NACOS_2, died, died);
+            timeout = atNacos ? SILENT_CONNECTION_AT_NACOS_MS : SILENCE_MS;
         }
         long deadline = died + timeout + slackMs;
         if (granted.contains(MEMBERSHIP_CHANGE)) {
@@ -138,8 +147,9 @@ final class Deadlines {
     private long afterSteps(long died, long expiry, boolean beats) {
         long deadline = expiry;
         for (Span step : run.steps()) {
-            if (step.overlaps(died, deadline)) {
-                boolean inherited = beats && run.ran(Role.NACOS_1, step.to(), step.to());
+            boolean inherited = beats && run.ran(Role.NACOS_1, step.to(), step.to());
+            // An inherited instance keeps its postdated heartbeat time until its next heartbeat.
+            if (step.overlaps(inherited ? died - HEARTBEAT_INTERVAL_MS : died, deadline)) {
                 deadline += inherited ? INHERITED_BY_NACOS_1_MS : MEMBERSHIP_CHANGE_MS;
                 if (beats && run.ran(Role.NACOS_2, step.to(), step.to())) {
                     // The join is a second change: a new owner counts the silence from its start.

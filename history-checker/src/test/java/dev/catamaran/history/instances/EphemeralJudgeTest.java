@@ -124,6 +124,14 @@ class EphemeralJudgeTest {
         "CONNECTION, CRASHED, alone, 6",
         "CONNECTION, CRASHED, nacos paused, 6",
         "CONNECTION, CRASHED, step, 36",
+        "HEARTBEATS, CRASHED, nacos 5 s after a step, 100",
+        "HEARTBEATS, CRASHED, nacos 5.1 s after a step, 40",
+        "HEARTBEATS, CRASHED, 5 s after a step, 31",
+        "CONNECTION, CRASHED, nacos 5 s after a step, 6",
+        "CONNECTION, CRASHED, 2.x, 6",
+        "CONNECTION, HOST_LOST, 2.x, 39",
+        "CONNECTION, HOST_LOST, 2.x starts later, 31",
+        "CONNECTION, HOST_LOST, nacos, 31",
         "CONNECTION, HOST_LOST, alone, 31"
     })
     void anInstanceThatEndedGoesInTime(Holder holder, Ending ending, String setting, double limit) {
@@ -146,6 +154,10 @@ class EphemeralJudgeTest {
             case "nacos stops" -> recorder.put(stopped(Role.NACOS_1, 101));
             case "nacos after a step" -> recorder.addStep(span(60, 75));
             case "step", "nacos before a step" -> recorder.addStep(span(103, 120));
+            case "5 s after a step", "nacos 5 s after a step" -> recorder.addStep(span(80, 95));
+            case "nacos 5.1 s after a step" -> recorder.addStep(span(80, 94.9));
+            case "2.x" -> recorder.put(running(Role.NACOS_2, 0));
+            case "2.x starts later" -> recorder.put(running(Role.NACOS_2, 101));
             case "nacos paused" -> recorder.addPause(span(90, 160));
             case "nacos paused for ever" -> recorder.addPause(span(90, 9_000));
             case "endless steps" ->
