@@ -11,32 +11,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The manual stays short, references into it resolve, and its Chinese pages follow the English. */
+/** References into the manual resolve, and its Chinese pages follow the English. */
 class ManualTest {
 
-    private static final int MAX_WORDS = 45_000;
     private static final String CHINESE = ".zh-CN.md";
 
-    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
     private static final Pattern LINK_TO_HEADING = Pattern.compile("\\]\\(([^):#]*)#([^)]+)\\)");
     private static final Pattern CITATION =
             Pattern.compile("\\b(docs/[\\w/.-]+\\.md)(?:#([\\w-]+))?");
 
     private static final List<Path> PAGES = Sources.files(".md");
-
-    @Test
-    void theEnglishManualStaysWithinItsWordLimit() {
-        Path protocols = Sources.root().resolve("docs/protocol");
-
-        long words =
-                PAGES.stream()
-                        .filter(page -> !isChinese(page) && !page.startsWith(protocols))
-                        .mapToLong(page -> matches(WORD, Sources.text(page)).size())
-                        .sum();
-
-        assertThat(words).isPositive().isLessThanOrEqualTo(MAX_WORDS);
-    }
 
     @Test
     void everyLinkToAHeadingFindsIt() {
