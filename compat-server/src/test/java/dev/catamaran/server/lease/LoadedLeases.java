@@ -9,8 +9,11 @@ public final class LoadedLeases {
     private LoadedLeases() {}
 
     public static LeaseService of(String self) {
-        LeaseService leases =
-                new LeaseService(self, LeaseLimits.forHeap(1 << 30), Clockwork.MACHINE);
+        return of(self, Clockwork.MACHINE);
+    }
+
+    public static LeaseService of(String self, Clockwork clock) {
+        LeaseService leases = new LeaseService(self, LeaseLimits.forHeap(1 << 30), clock);
         leases.setStatus(LeaseService.Status.LOADED);
         return leases;
     }

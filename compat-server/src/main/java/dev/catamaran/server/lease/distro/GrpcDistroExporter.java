@@ -43,6 +43,9 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
     private static final long VERIFY_MS = 5_000;
     private static final int MAX_IN_FLIGHT = 32;
 
+    /** Longer than a Nacos server takes to report a write. */
+    private static final long REPORT_MS = 2_000;
+
     /** By then a new server has its share from the clients' own heartbeats. */
     private static final long HANDOVER_MS = 30_000;
 
@@ -208,6 +211,12 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
         /** Addresses that this member owned until the server came, and that it must be given. */
         private final Set<String> handover = new HashSet<>();
 
+        /** Addresses that {@link #reconcile} must update, however often it fails. */
+        private final Set<String> unreconciled = new HashSet<>();
+
+        /** Reconciled addresses, and until when the server may still report an earlier write. */
+        private final Map<String, Long> reportDue = new HashMap<>();
+
         private long handoverUntil = leases.nowMs() + HANDOVER_MS;
 
         /** After a failure nothing is sent until the next tick. */
@@ -230,7 +239,11 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 Collection<String> clients, Collection<LeaseChanges.Removal> removals) {
             changed.addAll(clients);
             for (LeaseChanges.Removal removal : removals) {
-                copies.putIfAbsent(removal.client(), new Copy(List.of(0L), List.of(removal.key())));
+                Copy assumed = new Copy(List.of(0L), List.of(removal.key()));
+                if (copies.putIfAbsent(removal.client(), assumed) == null
+                        && ClientIds.isBeating(removal.client())) {
+                    unreconciled.add(removal.client());
+                }
             }
         }
 
@@ -259,6 +272,7 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
 
         synchronized void resume() {
             paused = false;
+            reportDue.values().removeIf(due -> leases.nowMs() >= due);
             if (leases.nowMs() >= handoverUntil) {
                 handover.clear();
             }
@@ -288,13 +302,20 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                     ? !ownsAddress(client) && !handover.contains(client)
                     : held.stream().anyMatch(lease -> !lease.member().equals(self))) {
                 copies.remove(client);
+                unreconciled.remove(client);
                 return;
             }
-            boolean moving =
-                    beats && (!ownsAddress(client) || (!written && !copies.containsKey(client)));
+            if (beats && (!ownsAddress(client) || (!written && !copies.containsKey(client)))) {
+                unreconciled.add(client);
+            }
             List<InstanceRecord> instances = withdrawing && !beats ? List.of() : exportable(held);
             List<ClientData> parts = ClientData.of(client, instances);
             Copy copy = copies.getOrDefault(client, Copy.NONE);
+            List<InstanceKey> keys = instances.stream().map(InstanceRecord::key).toList();
+            // a new registration does not wait for the report
+            boolean moving =
+                    unreconciled.contains(client)
+                            || (reportDue.containsKey(client) && copy.keys().containsAll(keys));
             List<CompletableFuture<Boolean>> calls = new ArrayList<>();
             for (int i = 0; i < Math.max(parts.size(), copy.revisions().size()); i++) {
                 if (i >= parts.size()) {
@@ -309,12 +330,10 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
                 }
             }
             if (calls.isEmpty()) {
+                unreconciled.remove(client);
                 return;
             }
-            Copy sent =
-                    new Copy(
-                            parts.stream().map(ClientData::revision).toList(),
-                            instances.stream().map(InstanceRecord::key).toList());
+            Copy sent = new Copy(parts.stream().map(ClientData::revision).toList(), keys);
             inFlight.add(client);
             CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
                     .handleAsync(
@@ -330,6 +349,9 @@ public final class GrpcDistroExporter implements LeaseNode.Adapter {
 
         private synchronized boolean updated(String client, Copy sent, boolean taken) {
             inFlight.remove(client);
+            if (taken && unreconciled.remove(client)) {
+                reportDue.put(client, leases.nowMs() + REPORT_MS);
+            }
             if (!taken) {
                 // the server may have applied any part, so none is taken for current or absent
                 Copy before = copies.getOrDefault(client, Copy.NONE);

@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,7 +37,8 @@ class GrpcDistroExporterTest {
     private static final String SELF = "127.0.0.1:1";
     private static final String OTHER = "127.0.0.1:3";
 
-    private final LeaseService leases = LoadedLeases.of(SELF);
+    private final ManualClock clock = new ManualClock();
+    private final LeaseService leases = LoadedLeases.of(SELF, clock);
     private final TopologyWatch topology = LoadedLeases.joinedByNacos2(SELF, leases);
     private final GrpcDistroImporter importer =
             new GrpcDistroImporter(leases, topology, this::request);
@@ -47,6 +50,9 @@ class GrpcDistroExporterTest {
 
     /** Null while the server does not know the client. */
     private @Nullable List<InstanceRecord> atNacos;
+
+    /** Calls of this kind time out. */
+    private @Nullable Operation failing;
 
     /** The member doubts this removal, but must not undo it: it may be a deregistration. */
     private void nacosListsTheInstanceAndThenLeavesItOut() {
@@ -170,6 +176,80 @@ class GrpcDistroExporterTest {
         assertThat(atNacos).containsExactly(instance);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"QUERY", "VERIFY", "CHANGE"})
+    void aRetryKeepsAnUnreportedDeregistration(Operation failed) {
+        InstanceRecord kept = registerFor(SELF, "orders");
+        registerFor(SELF, "billing");
+        atNacos = List.of(kept.withHealthy(failed != Operation.CHANGE));
+        GrpcDistroExporter exporter = exporter();
+        failing = failed;
+        exporter.tick();
+        assertThat(sent).endsWith(failed);
+
+        failing = null;
+        clock.advance(3_000);
+        exporter.tick();
+
+        assertThat(atNacos).containsExactly(kept);
+        assertThat(exporter.isFlushed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeregistrationAtTheMemberKeepsAnUnreportedOne(boolean reconciledBefore) {
+        InstanceRecord kept = registerFor(SELF, "orders");
+        InstanceRecord removed = registerFor(SELF, "stock");
+        registerFor(SELF, "billing");
+        atNacos = List.of(kept, removed);
+        GrpcDistroExporter exporter = exporter();
+        if (reconciledBefore) {
+            exporter.tick();
+        }
+
+        leases.run(table -> table.deregister(removed.key()));
+        exporter.tick();
+
+        assertThat(atNacos).containsExactly(kept);
+    }
+
+    @Test
+    void aVerificationAddsAMissingInstanceOnlyAfterNacosHadTimeToReport() {
+        InstanceRecord kept = registerFor(SELF, "orders");
+        InstanceRecord missing = registerFor(SELF, "billing");
+        atNacos = List.of(kept);
+        GrpcDistroExporter exporter = exporter();
+        failing = Operation.QUERY;
+        exporter.tick();
+        failing = null;
+        clock.advance(4_800);
+        exporter.tick();
+
+        clock.advance(200);
+        exporter.tick();
+        assertThat(atNacos).containsExactly(kept);
+
+        clock.advance(5_000);
+        exporter.tick();
+        assertThat(atNacos).containsExactlyInAnyOrder(kept, missing);
+    }
+
+    @Test
+    void aNewRegistrationAtAnAddressThatHasJustMovedIsSentAtOnce() {
+        InstanceRecord first = registerFor(SELF, "orders");
+        GrpcDistroExporter exporter = exporter();
+        exporter.tick();
+
+        InstanceRecord second = registerFor(SELF, "billing");
+        exporter.tick();
+
+        assertThat(atNacos).containsExactlyInAnyOrder(first, second);
+    }
+
+    private GrpcDistroExporter exporter() {
+        return new GrpcDistroExporter(leases, topology, this::nacos, Runnable::run);
+    }
+
     /** Registers an instance at the first address that hashes to this owner. */
     private InstanceRecord registerFor(String owner, String service) {
         InstanceKey address =
@@ -189,9 +269,19 @@ class GrpcDistroExporterTest {
             String address, String type, String json, Duration timeout) {
         DistroMessage request = DistroMessage.read(json.getBytes(UTF_8), DistroMessage.class, type);
         sent.add(request.dataOperation());
+        if (request.dataOperation() == failing) {
+            return CompletableFuture.failedFuture(new TimeoutException());
+        }
         ObjectNode response = Replies.ok(DistroMessage.JSON.missingNode());
-        if (request.dataOperation() == Operation.CHANGE) {
+        if (request.dataOperation() == Operation.CHANGE
+                || request.dataOperation() == Operation.ADD) {
             atNacos = request.content(ClientData.class).instances();
+        } else if (request.dataOperation() == Operation.VERIFY) {
+            long revision = request.content(DistroMessage.Verification.class).revision();
+            if (atNacos == null
+                    || revision != ClientData.single(request.key(), atNacos).revision()) {
+                response.put("resultCode", Replies.FAILED);
+            }
         } else if (request.dataOperation() == Operation.QUERY && atNacos != null) {
             ClientData client = ClientData.single(request.key(), atNacos);
             response.putObject("distroData")
