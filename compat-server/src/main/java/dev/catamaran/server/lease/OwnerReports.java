@@ -51,7 +51,7 @@ public final class OwnerReports {
             LeaseSlot slot = store.find(instance.key());
             Lease proxied = slot == null ? null : proxied(slot);
             if (proxied == null) {
-                listed(server, ClientIds.beating(instance.key()), instance, unsettled);
+                listed(server, ClientIds.beating(instance.key()), instance, unsettled, true);
             } else {
                 echoed(proxied, instance, unsettled);
             }
@@ -102,7 +102,7 @@ public final class OwnerReports {
         Set<InstanceKey> keys = new HashSet<>();
         for (InstanceRecord instance : listed) {
             keys.add(instance.key());
-            applied &= listed(voucher, client, instance, unsettled);
+            applied &= listed(voucher, client, instance, unsettled, false);
         }
         for (Lease lease : store.heldBy(client)) {
             if (lease.member.isEmpty() && !keys.contains(lease.slot.key)) {
@@ -163,8 +163,18 @@ public final class OwnerReports {
         }
     }
 
+    /**
+     * Returns whether the report was applied.
+     *
+     * @param includesEdits true for Nacos 1.x, where an operator's edit replaces the record; Nacos
+     *     2.x reports only what the client registered
+     */
     private boolean listed(
-            String voucher, String client, InstanceRecord instance, boolean unsettled) {
+            String voucher,
+            String client,
+            InstanceRecord instance,
+            boolean unsettled,
+            boolean includesEdits) {
         Lease lease = store.find(instance.key(), client);
         if (lease != null && !lease.member.isEmpty()) {
             return true;
@@ -186,7 +196,12 @@ public final class OwnerReports {
             lease = store.put(client, instance.withHealthy(healthy), LeaseState.ACTIVE);
             lease.imported = true;
             if (replaced && slot.override != null && !slot.override.changesNothing()) {
-                exchange.override(slot, lease.instance, lease.instance);
+                if (includesEdits) {
+                    exchange.override(slot, lease.instance, lease.instance);
+                } else if (!LeaseOverride.sameSettings(slot.override.base(), instance)) {
+                    // as at a member, only the fields that the client declares anew win
+                    exchange.override(slot, lease.instance, lease.effective());
+                }
             }
         } else if (!lease.instance.instanceId().equals(instance.instanceId())) {
             // the owner numbers the instances that ask for it

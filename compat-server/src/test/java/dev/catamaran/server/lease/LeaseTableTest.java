@@ -284,6 +284,36 @@ class LeaseTableTest {
     }
 
     @Test
+    void anOverrideOutlastsARegistrationThatNacos2Reports() {
+        String client = ClientIds.beating(KEY);
+        table.register(plain(80));
+        table.edit(instance(KEY, 5, false, Map.of()));
+        pass(10_000);
+
+        table.reports().client(NACOS, client, List.of(plain(80)), false);
+        table.reports().client(NACOS, client, List.of(plain(80)), false);
+        assertThat(table.instance(KEY)).contains(instance(KEY, 5, false, Map.of()));
+
+        table.reports().client(NACOS, client, List.of(instance(KEY, 2, true, Map.of())), false);
+        pass(10_000);
+        table.reports().client(NACOS, client, List.of(plain(80)), false);
+        assertThat(table.instance(KEY)).contains(instance(KEY, 1, false, Map.of()));
+    }
+
+    @Test
+    void anEditAtNacos1ReplacesAnOverride() {
+        InstanceRecord offline = instance(KEY, 1, false, Map.of());
+        table.register(plain(80));
+        table.edit(offline);
+        pass(10_000);
+
+        table.reports().service(NACOS, ORDERS, List.of(offline), false);
+        table.reports().service(NACOS, ORDERS, List.of(plain(80)), false);
+
+        assertThat(table.instance(KEY)).contains(plain(80));
+    }
+
+    @Test
     void aDeregistrationAlsoEndsWhatThePreviousConnectionHeld() {
         table.connected("old");
         table.publish("old", ORDERS, List.of(plain(80)));

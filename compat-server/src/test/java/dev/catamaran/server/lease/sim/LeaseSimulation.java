@@ -258,8 +258,7 @@ final class LeaseSimulation {
             }
             if (instance != null
                     && instance.enabled()
-                    && world.now - application.offlineSince > 1_000
-                    && !movesToNacos2(application)) {
+                    && world.now - application.offlineSince > 1_000) {
                 throw violation(server, application, "is switched on again");
             }
         } else if (instance != null
@@ -267,12 +266,6 @@ final class LeaseSimulation {
                 && world.now - application.endedAt > deadlineMs(application)) {
             throw violation(server, application, "is still listed");
         }
-    }
-
-    /** The raft group that keeps overrides beside Nacos 2.x is no part of this simulation. */
-    private boolean movesToNacos2(SimApplication application) {
-        return application.connects
-                && world.servers.values().stream().anyMatch(Nacos2Model.class::isInstance);
     }
 
     private long deadlineMs(SimApplication application) {

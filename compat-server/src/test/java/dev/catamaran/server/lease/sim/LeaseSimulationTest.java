@@ -62,6 +62,12 @@ class LeaseSimulationTest {
         new LeaseSimulation(seed, homes).playUpgrade();
     }
 
+    /** A slowly starting Nacos 2.x server expires it, and its client registers there as online. */
+    @Test
+    void anOfflineInstanceStaysOffWhenItRegistersAgainAtNacos2() {
+        new LeaseSimulation(282, homes).playUpgrade();
+    }
+
     @Test
     void findsMembersThatDoNotPassHeartbeatsOn() {
         LeaseSimulation simulation = new LeaseSimulation(1, homes);
