@@ -8,9 +8,11 @@ import dev.catamaran.tool.plan.VersionRange;
 import dev.catamaran.tool.plan.Way;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
+import dev.catamaran.tool.release.NacosReleases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,8 +24,6 @@ final class HopRules {
 
     /** Nothing is lost by it. */
     private static final String THERE_ALREADY = "same-version";
-
-    private static final MemberVersion WITHOUT_DOUBLE_WRITE = new MemberVersion(2, 1, 0, "2.1.0");
 
     private HopRules() {}
 
@@ -63,11 +63,11 @@ final class HopRules {
                 }
             }
             preconditions(situation).ifPresent(found::add);
-            PathPlanner.advised(situation)
-                    .filter(way -> way.kind() == Kind.STAGED)
-                    .ifPresent(way -> found.add(staged(situation)));
+            if (!to.newest().below2() && from.compareTo(to.newest()) < 0) {
+                found.add(driver(situation));
+            }
         }
-        if (to.newest().compareTo(WITHOUT_DOUBLE_WRITE) >= 0) {
+        if (!NacosReleases.reads1xStoreByDefault(to.newest())) {
             live.stream()
                     .filter(node -> node.upgrade().filter(u -> !u.upgraded()).isPresent())
                     .map(node -> notUpgraded(node, to))
@@ -97,17 +97,35 @@ final class HopRules {
                                 .toList()));
     }
 
-    private static Finding staged(Situation s) {
+    private static Finding driver(Situation s) {
+        Way way = PathPlanner.byDriver(s);
+        if (!way.isOpen()) {
+            return new Finding(
+                    "upgrade-refused",
+                    Severity.NOTE,
+                    0,
+                    "",
+                    "planned",
+                    "catamaran upgrade cannot take these servers from "
+                            + s.from()
+                            + " to "
+                            + s.to(),
+                    String.join("; ", way.stops().stream().map(Stop::what).toList()),
+                    List.of(),
+                    way.stops().stream().map(Stop::instead).toList());
+        }
         return new Finding(
-                "staged-way-open",
+                way.kind().name().toLowerCase(Locale.ROOT) + "-way-open",
                 Severity.NOTE,
                 0,
                 "",
                 "planned",
                 "the way from " + s.from() + " to " + s.to() + " through Catamaran is open",
-                "the findings about planned hops concern only ways with Nacos servers alone",
+                way.hops().get(0).why()
+                        + ". Any findings about planned hops concern only replacing servers by"
+                        + " hand",
                 List.of(),
-                List.of("catamaran upgrade init --member NODE:8848 --out upgrade.yaml"));
+                way.hops().stream().flatMap(hop -> hop.commands().stream()).toList());
     }
 
     private static Finding notUpgraded(LiveNode node, VersionRange to) {

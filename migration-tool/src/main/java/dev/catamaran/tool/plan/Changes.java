@@ -1,5 +1,7 @@
 package dev.catamaran.tool.plan;
 
+import static dev.catamaran.tool.release.NacosReleases.version;
+
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.schema.NacosTables;
@@ -20,10 +22,10 @@ final class Changes {
 
     static final String IMPORT_DERBY = "catamaran schema import-derby HOME... --url JDBC_URL";
 
-    private static final MemberVersion ENCRYPTION = Releases.v("2.1.0");
+    private static final MemberVersion ENCRYPTION = version("2.1.0");
     private static final List<MemberVersion> SCHEMA_CHANGES =
-            List.of(Releases.v("1.2.0"), ENCRYPTION, Releases.v("2.5.0"));
-    private static final MemberVersion ONLY_1X = Releases.v("1.4.5");
+            List.of(version("1.2.0"), ENCRYPTION, version("2.5.0"));
+    private static final MemberVersion ONLY_1X = version("1.4.5");
 
     private static final List<Change> CHANGES =
             List.of(
@@ -132,7 +134,7 @@ final class Changes {
     private Changes() {}
 
     private static Change change(String since, boolean embeddedToo, String text) {
-        return new Change(Releases.v(since), embeddedToo, text);
+        return new Change(version(since), embeddedToo, text);
     }
 
     /** What the step from {@code here} to {@code to} crosses. */
@@ -184,10 +186,10 @@ final class Changes {
 
     /** The nearest version that {@code catamaran schema} knows. */
     static MemberVersion schemaVersion(MemberVersion to) {
-        return NacosTables.knows(to) ? to : Releases.FIRST_3X;
+        return NacosTables.knows(to) ? to : version("3.0.0");
     }
 
     private static boolean crosses(Situation here, MemberVersion to, MemberVersion since) {
-        return Releases.isBelow(here.from(), since) && !Releases.isBelow(to, since);
+        return here.from().compareTo(since) < 0 && to.compareTo(since) >= 0;
     }
 }

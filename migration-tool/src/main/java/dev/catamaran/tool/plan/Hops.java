@@ -1,7 +1,10 @@
 package dev.catamaran.tool.plan;
 
+import static dev.catamaran.tool.release.NacosReleases.version;
+
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.plan.Releases.Rocks;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.NacosReleases.RocksDb;
 import dev.catamaran.tool.schema.NacosTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,11 +47,9 @@ final class Hops {
                         + " http://NODE:8848 (from 2.4.1 on a stale address ends in 'server is DOWN"
                         + " now')");
         }
-        if (!Releases.isBelow(from, Releases.UPGRADE_OFF)
-                && Releases.isBelow(to, Releases.WITHOUT_1X)) {
+        if (!NacosReleases.reads1xStoreByDefault(from) && NacosReleases.reads1xStore(to)) {
             checks.add(UPGRADE_SWITCH + " keeps its value on every node");
-        } else if (!Releases.isBelow(to, Releases.UPGRADE_OFF)
-                && Releases.isBelow(to, Releases.WITHOUT_1X)) {
+        } else if (NacosReleases.hasOptionalDoubleWrite(to)) {
             checks.add(
                     UPGRADE_SWITCH
                             + " may stay off only because the double write is closed by now");
@@ -78,11 +79,11 @@ final class Hops {
                     "catamaran verify http://NODE:8848 http://OTHER:8848      # after each node");
         }
         boolean leavesLegacyRaft =
-                Releases.isBelow(from, Releases.FIRST_JRAFT_STORE)
-                        && !Releases.isBelow(to, Releases.FIRST_JRAFT_STORE);
+                !NacosReleases.keepsRecordsInJRaft(from) && NacosReleases.keepsRecordsInJRaft(to);
         boolean noWayBack =
                 leavesLegacyRaft || rocksGrows(from, to) || (from.below2() && removed(to));
-        long seconds = (long) here.nodes() * (Releases.replaceSeconds(from, to) + WATCH_SECONDS);
+        long seconds =
+                (long) here.nodes() * (RestartTimes.replaceSeconds(from, to) + WATCH_SECONDS);
         return new Hop(
                 "roll " + from + " to " + to,
                 from,
@@ -97,7 +98,7 @@ final class Hops {
     /** Spec: jraft-groups 1.7; 3.x answers the old address with 410. */
     private static String snapshot(MemberVersion at) {
         return "curl -X POST 'http://NODE:8848/nacos/"
-                + (Releases.isBelow(at, Releases.FIRST_3X) ? "v1" : "v3/admin")
+                + (!NacosReleases.isNacos3(at) ? "v1" : "v3/admin")
                 + "/core/ops/raft' "
                 + LOGIN
                 + " -H 'Content-Type: application/json' -d"
@@ -105,13 +106,13 @@ final class Hops {
     }
 
     private static boolean removed(MemberVersion to) {
-        return !Releases.isBelow(to, Releases.WITHOUT_1X);
+        return !NacosReleases.reads1xStore(to);
     }
 
     private static boolean rocksGrows(MemberVersion from, MemberVersion to) {
-        Optional<Rocks> before = Releases.rocks(from);
-        Optional<Rocks> after = Releases.rocks(to);
-        return before.isPresent() && after.isPresent() && after.get().rank() > before.get().rank();
+        Optional<RocksDb> before = NacosReleases.rocksDb(from);
+        Optional<RocksDb> after = NacosReleases.rocksDb(to);
+        return before.isPresent() && after.isPresent() && after.get().compareTo(before.get()) > 0;
     }
 
     private static String why(MemberVersion from, MemberVersion to) {
@@ -122,26 +123,26 @@ final class Hops {
         }
         if (rocksGrows(from, to)) {
             return "RocksDB goes from "
-                    + Releases.rocks(from).orElseThrow().name()
+                    + NacosReleases.rocksDb(from).orElseThrow().text()
                     + " to "
-                    + Releases.rocks(to).orElseThrow().name()
+                    + NacosReleases.rocksDb(to).orElseThrow().text()
                     + ": one line at a time, with short logs; once opened, the homes cannot go back"
                     + " to "
                     + from;
         }
-        if (!Releases.isBelow(to, Releases.FIRST_3X)) {
-            return "2.5 and 3.x are made to share a cluster during a roll; older 2.x are not";
+        if (NacosReleases.isNacos3(to)) {
+            return "of 2.x, only 2.5 has run in one cluster with 3.x";
         }
         return "no format on disk changes between them";
     }
 
     static Hop closeDoubleWrite(Situation here, MemberVersion at) {
         List<String> checks = new ArrayList<>();
-        if (!Releases.isBelow(at, Releases.UPGRADE_OFF)) {
+        if (NacosReleases.hasOptionalDoubleWrite(at)) {
             checks.add("skip this step on 2.1 unless " + UPGRADE_SWITCH + " is true");
         }
         checks.add(
-                Releases.isBelow(at, Releases.v("2.0.2"))
+                !NacosReleases.reportsDoubleWrite(at)
                         ? "every node's logs/naming-server.log says 'Upgrade to 2.0.X'; from 2.0.2"
                                 + " on, upgraded=true shows it: curl"
                                 + " 'http://NODE:8848/nacos/v1/ns/upgrade/ops/metrics'"
@@ -186,7 +187,7 @@ final class Hops {
                 "nothing of the old cluster is touched, so the way back is to do nothing",
                 checks,
                 commands,
-                (long) s.nodes() * Releases.replaceSeconds(s.to(), s.to()),
+                (long) s.nodes() * RestartTimes.replaceSeconds(s.to(), s.to()),
                 false);
     }
 
@@ -195,7 +196,8 @@ final class Hops {
                 s.records().isPresent()
                         ? ceilDiv(10 * s.records().getAsLong(), SERVER_RECORDS_PER_10_SECONDS)
                         : 0;
-        boolean inMemoryOnly = s.source().releases().stream().anyMatch(Hops::inMemoryOnly);
+        boolean inMemoryOnly =
+                s.source().releases().stream().anyMatch(NacosReleases::keepsRecordsOnlyInMemory);
         String homes =
                 s.from().below2()
                         ? ". Without --include, --from also takes the home of a stopped server"
@@ -228,13 +230,9 @@ final class Hops {
         return (amount + rate - 1) / rate;
     }
 
-    private static boolean inMemoryOnly(MemberVersion from) {
-        return from.compareTo(Releases.v("1.3.1")) == 0 || from.compareTo(Releases.v("1.3.2")) == 0;
-    }
-
     /** The bridge takes an old cluster of 1.1 to 2.x and a new one of 2.x or 3.x. */
     static boolean canBridge(Situation s) {
-        return !Releases.isBelow(s.from(), Releases.v("1.1.0"))
+        return s.from().compareTo(version("1.1.0")) >= 0
                 && s.source().newest().major() < 3
                 && !s.target().oldest().below2();
     }

@@ -39,6 +39,7 @@ public final class PathJson {
     private static void put(ObjectNode json, Way way) {
         json.put("kind", lower(way.kind()));
         json.put("open", way.isOpen());
+        json.put("driver", way.driver());
         json.put("seconds", way.seconds());
         ArrayNode stops = json.putArray("stops");
         for (Way.Stop stop : way.stops()) {

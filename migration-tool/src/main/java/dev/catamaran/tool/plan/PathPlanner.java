@@ -1,14 +1,18 @@
 package dev.catamaran.tool.plan;
 
+import static dev.catamaran.tool.release.NacosReleases.version;
+
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.release.UpgradePolicy.Method;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Plans the ways from one version to another, and says which are closed. Pure: the same situation
@@ -16,11 +20,18 @@ import java.util.OptionalLong;
  */
 public final class PathPlanner {
 
+    /** The last release that writes to both stores by default. */
+    private static final MemberVersion WITH_DOUBLE_WRITE = version("2.0.4");
+
+    /** Logs of RocksDB 5.18 that this release has run on can be used by 8.8. */
+    static final MemberVersion WITH_ROCKSDB_7 = version("2.2.3");
+
     private PathPlanner() {}
 
     /**
      * The rolling way and the parallel way, each open or closed with its reasons; and the direct
-     * one where it would lose records; out of 1.x, also the staged way.
+     * one where it would lose records; out of 1.x, also the staged way; for a standalone server,
+     * also the single way.
      */
     public static List<Way> plan(Situation situation) {
         List<Way> ways = new ArrayList<>(List.of(rolling(situation), parallel(situation)));
@@ -30,20 +41,25 @@ public final class PathPlanner {
             ways.add(new Way(Kind.DIRECT, List.of(), jumps, List.of()));
         }
         if (leavesOld(situation)) {
-            ways.add(StagedWay.of(situation));
+            ways.add(DriverWays.of(situation, Method.STAGED));
+        }
+        if (situation.standalone()) {
+            ways.add(byDriver(situation));
         }
         return ways;
     }
 
-    /** The way to take: the open one that risks least and asks least; empty when all are closed. */
-    public static Optional<Way> advised(Situation situation) {
-        List<Kind> order =
-                leavesOld(situation)
-                        ? List.of(Kind.STAGED, Kind.PARALLEL, Kind.ROLLING)
-                        : List.of(Kind.ROLLING, Kind.PARALLEL);
-        return plan(situation).stream()
-                .filter(Way::isOpen)
-                .min(Comparator.comparing(way -> order.indexOf(way.kind())));
+    /** The way that {@code catamaran upgrade} would take; closed if it refuses. */
+    public static Way byDriver(Situation s) {
+        return DriverWays.of(s, Method.of(s.standalone(), s.from()));
+    }
+
+    /**
+     * The driver's way, or else a second cluster. A roll by hand is advised only within 1.x, where
+     * neither applies. Empty when all are closed.
+     */
+    public static Optional<Way> advised(Situation s) {
+        return Stream.of(byDriver(s), parallel(s), rolling(s)).filter(Way::isOpen).findFirst();
     }
 
     static boolean leavesOld(Situation s) {
@@ -51,10 +67,20 @@ public final class PathPlanner {
     }
 
     private static Way rolling(Situation s) {
-        List<Stop> stops = new ArrayList<>(Stops.ofAnyMeaning(s, Stops::ofBoth));
+        Way driven = byDriver(s);
+        if (driven.kind() == Kind.ROLLING && driven.isOpen()) {
+            return driven;
+        }
         List<MemberVersion> versions = waypoints(s);
-        stops.addAll(Stops.ofAnyMeaning(s, exact -> Stops.ofRolling(exact, waypoints(exact))));
+        List<Stop> stops = Stops.ofWay(s, exact -> Stops.ofRolling(exact, waypoints(exact)));
         List<String> risks = new ArrayList<>();
+        if (driven.kind() == Kind.ROLLING && stops.isEmpty()) {
+            for (Stop stop : driven.stops()) {
+                risks.add(
+                        "these steps are by hand, since catamaran upgrade refuses: %s. Instead: %s"
+                                .formatted(stop.what(), stop.instead()));
+            }
+        }
         if (leavesOld(s) && !s.standalone()) {
             risks.add(
                     "Nacos servers lose acknowledged writes on this way: 5 of 577 in a measured"
@@ -90,14 +116,15 @@ public final class PathPlanner {
 
     /** A cluster of 2.0 or 2.1 may still serve from its 1.x model, even if it was never 1.x. */
     private static boolean mayStillWriteTwice(Situation s) {
-        return !s.standalone()
-                && !s.from().below2()
-                && Releases.isBelow(s.from(), Releases.WITHOUT_1X);
+        return !s.standalone() && NacosReleases.hasDoubleWrite(s.from());
     }
 
     /** What must be true before the wanted version starts, whichever way leads there. */
     public static List<String> preconditions(Situation s) {
-        return Changes.between(s, s.to());
+        // the driver extends a single server's Derby itself
+        return s.storage() == Storage.EMBEDDED && byDriver(s).isOpen()
+                ? Changes.besidesTheDatabase(s, s.to())
+                : Changes.between(s, s.to());
     }
 
     /** The commands that prepare an external database for the wanted version. */
@@ -105,50 +132,30 @@ public final class PathPlanner {
         return Changes.schemaCommands(s, s.to());
     }
 
-    /** The releases that a roll must pass, the last one included and the first one not. */
-    public static List<MemberVersion> hops(MemberVersion from, MemberVersion to) {
-        List<MemberVersion> all =
-                waypoints(new Situation(from, to, 3, Storage.EXTERNAL, OptionalLong.empty()));
-        return all.subList(1, all.size());
-    }
-
     /** Whether the later release writes raft logs that the earlier one cannot read. */
     public static boolean changesRocksDb(MemberVersion from, MemberVersion to) {
-        return !Releases.rocks(from).equals(Releases.rocks(to));
+        return !NacosReleases.rocksDb(from).equals(NacosReleases.rocksDb(to));
     }
 
-    /** Versions to pass, the first and the last included. */
-    static List<MemberVersion> waypoints(Situation s) {
-        List<MemberVersion> versions = new ArrayList<>();
-        versions.add(s.from());
-        for (MemberVersion stage :
-                List.of(
-                        Releases.BRIDGE,
-                        Releases.AFTER_BRIDGE,
-                        Releases.ROCKS_8,
-                        Releases.LAST_2X)) {
-            boolean ahead = Releases.isBelow(s.from(), stage) && Releases.isBelow(stage, s.to());
-            if (ahead && needed(s, stage)) {
-                versions.add(stage);
-            }
+    /** The releases that a roll by hand passes, the first and the last included. */
+    private static List<MemberVersion> waypoints(Situation s) {
+        List<MemberVersion> versions = new ArrayList<>(List.of(s.from()));
+        if (s.from().below2() && !NacosReleases.reads1xStoreByDefault(s.to())) {
+            versions.add(WITH_DOUBLE_WRITE);
+        }
+        if (NacosReleases.needsRebuiltLogs(versions.get(versions.size() - 1), s.to())) {
+            versions.add(WITH_ROCKSDB_7);
+        }
+        if (UpgradePolicy.needsLast2xFirst(s.from(), s.to())) {
+            versions.add(UpgradePolicy.PREFERRED_2X);
         }
         versions.add(s.to());
         return versions;
     }
 
-    private static boolean needed(Situation s, MemberVersion stage) {
-        if (stage.equals(Releases.BRIDGE)) {
-            return s.from().below2() && !Releases.isBelow(s.to(), Releases.UPGRADE_OFF);
-        }
-        if (stage.equals(Releases.LAST_2X)) {
-            return !Releases.isBelow(s.to(), Releases.FIRST_3X);
-        }
-        return true;
-    }
-
     private static Way parallel(Situation s) {
         List<Stop> stops = new ArrayList<>(Stops.ofAnyMeaning(s, Stops::ofBoth));
-        if (s.to().below2() && s.from().below2() && !Stops.isDown(s)) {
+        if (stops.isEmpty() && s.to().below2() && s.from().below2() && !Stops.isDown(s)) {
             stops.add(
                     new Stop(
                             "nothing-to-gain",

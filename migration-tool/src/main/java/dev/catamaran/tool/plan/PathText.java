@@ -47,10 +47,7 @@ public final class PathText {
         for (Way way : ways) {
             line(text, "");
             boolean best = advised.map(way::equals).orElse(false);
-            line(
-                    text,
-                    name(way.kind())
-                            + (way.isOpen() ? best ? " (advised)" : " (open)" : " (closed)"));
+            line(text, name(way) + (way.isOpen() ? best ? " (advised)" : " (open)" : " (closed)"));
             way.stops().forEach(stop -> stop(text, stop));
             way.risks().forEach(risk -> line(text, "  risk    " + risk));
             for (int i = 0; i < way.hops().size(); i++) {
@@ -67,9 +64,12 @@ public final class PathText {
         return text.toString();
     }
 
-    private static String name(Way.Kind kind) {
-        return switch (kind) {
-            case ROLLING -> "Rolling: replace the servers one by one, on their homes";
+    private static String name(Way way) {
+        return switch (way.kind()) {
+            case ROLLING ->
+                    "Rolling: replace the servers one by one, "
+                            + (way.driver() ? "with catamaran upgrade" : "on their homes");
+            case SINGLE -> "Single: replace the server with catamaran upgrade";
             case PARALLEL -> "Parallel: fill a new cluster, move the clients";
             case STAGED -> "Staged: replace the servers by Catamaran members, then by Nacos 2.x";
             case DIRECT -> "Direct: replace the servers by the wanted version at once";

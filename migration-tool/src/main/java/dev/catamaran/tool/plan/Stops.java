@@ -1,9 +1,12 @@
 package dev.catamaran.tool.plan;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.plan.Releases.Rocks;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Stop;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.NacosReleases.RocksDb;
+import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.release.UpgradePolicy.Obstacle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,6 +20,16 @@ import java.util.function.Function;
 final class Stops {
 
     private Stops() {}
+
+    static Stop of(Obstacle obstacle) {
+        return new Stop(obstacle.id(), obstacle.reason(), obstacle.remedy());
+    }
+
+    /** The stops that close every way, or else this way's own, whose remedies name other ways. */
+    static List<Stop> ofWay(Situation s, Function<Situation, List<Stop>> rule) {
+        List<Stop> common = ofAnyMeaning(s, Stops::ofBoth);
+        return common.isEmpty() ? ofAnyMeaning(s, rule) : common;
+    }
 
     /**
      * The stops of every release that the versions may mean, each once. One that does not hold for
@@ -65,16 +78,7 @@ final class Stops {
     static List<Stop> ofBoth(Situation s) {
         List<Stop> stops = new ArrayList<>();
         for (MemberVersion version : List.of(s.from(), s.to())) {
-            if (!Releases.isKnown(version)) {
-                stops.add(
-                        new Stop(
-                                "unknown-version",
-                                "nothing is known of "
-                                        + version
-                                        + ": releases of 1.0 to 1.4, 2.0 to 2.5 and 3.x were read"
-                                        + " and measured",
-                                "check the number; a later Catamaran may know it"));
-            }
+            UpgradePolicy.unlisted(version).map(Stops::of).ifPresent(stops::add);
         }
         if (s.from().compareTo(s.to()) == 0 && s.from().text().equals(s.to().text())) {
             stops.add(
@@ -102,8 +106,8 @@ final class Stops {
                             "a standalone server of 2.x serves from the 2.x model at once, and"
                                 + " never copies the 1.x records into it: persistent services and"
                                 + " instances are gone from its answers",
-                            "take the parallel way, or carry them over afterwards from a copy of"
-                                    + " the old home: catamaran migrate --from HOME --to"
+                            "take one of the other ways, or carry them over afterwards from a copy"
+                                    + " of the old home: catamaran migrate --from HOME --to"
                                     + " http://NODE:8848"));
         }
         if (stops.isEmpty() && isDown(s)) {
@@ -116,7 +120,7 @@ final class Stops {
                                     + s.to()
                                     + " was ever measured: servers read what older ones wrote, and"
                                     + " promise nothing about what newer ones wrote"
-                                    + (Releases.isBelow(s.from(), Releases.FIRST_3X)
+                                    + (!NacosReleases.isNacos3(s.from())
                                             ? ""
                                             : "; 3.x also has raft groups and namespaces that 2.x"
                                                     + " does not know"),
@@ -125,6 +129,12 @@ final class Stops {
         }
         if (PathPlanner.leavesOld(s) && s.storage() == Storage.EMBEDDED && s.nodes() > 1) {
             stops.add(embedded());
+        } else if (s.storage() == Storage.EMBEDDED
+                && s.nodes() > 1
+                && !s.from().below2()
+                && !isDown(s)
+                && (s.from().major() != s.to().major() || s.from().minor() != s.to().minor())) {
+            stops.add(of(UpgradePolicy.EMBEDDED_STORAGE));
         }
         return stops;
     }
@@ -137,7 +147,7 @@ final class Stops {
         if (!isDown(s) || s.to().below2() == s.from().below2()) {
             return Optional.empty();
         }
-        if (!Releases.isBelow(s.from(), Releases.WITHOUT_1X)) {
+        if (!NacosReleases.reads1xStore(s.from())) {
             return Optional.of(
                     new Stop(
                             "below-2.2",
@@ -158,9 +168,9 @@ final class Stops {
 
     /** A raft log written by a newer RocksDB looks empty, without an error, to an older one. */
     private static Optional<Stop> rocks(MemberVersion from, MemberVersion to) {
-        Optional<Rocks> before = Releases.rocks(from);
-        Optional<Rocks> after = Releases.rocks(to);
-        if (before.isEmpty() || after.isEmpty() || after.get().rank() >= before.get().rank()) {
+        Optional<RocksDb> before = NacosReleases.rocksDb(from);
+        Optional<RocksDb> after = NacosReleases.rocksDb(to);
+        if (before.isEmpty() || after.isEmpty() || after.get().compareTo(before.get()) >= 0) {
             return Optional.empty();
         }
         return Optional.of(
@@ -168,11 +178,11 @@ final class Stops {
                         "rocksdb-downgrade",
                         from
                                 + " writes its raft logs with RocksDB "
-                                + before.get().name()
+                                + before.get().text()
                                 + ", "
                                 + to
                                 + " reads them with "
-                                + after.get().name()
+                                + after.get().text()
                                 + ": the log looks empty to it or it does not start. Measured:"
                                 + " 6,000 of 10,000 entries gone on all nodes, without an error",
                         "take the parallel way"));
@@ -180,10 +190,12 @@ final class Stops {
 
     /** What people try first: the wanted version on a 1.x home. */
     static Optional<Stop> ofJump(Situation s) {
-        if (!s.from().below2() || Releases.isBelow(s.to(), Releases.UPGRADE_OFF)) {
+        if (!ofBoth(s).isEmpty()
+                || !s.from().below2()
+                || NacosReleases.reads1xStoreByDefault(s.to())) {
             return Optional.empty();
         }
-        if (Releases.isBelow(s.to(), Releases.WITHOUT_1X)) {
+        if (NacosReleases.reads1xStore(s.to())) {
             return Optional.of(
                     new Stop(
                             "upgrade-switch-off",

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.plan;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ public record VersionRange(String text, List<MemberVersion> releases) {
         int major = Integer.parseInt(line.group(1));
         Optional<Integer> minor = Optional.ofNullable(line.group(2)).map(Integer::valueOf);
         List<MemberVersion> releases =
-                Releases.ALL.stream()
+                NacosReleases.ALL.stream()
                         .filter(
                                 one ->
                                         one.major() == major
@@ -77,14 +78,14 @@ public record VersionRange(String text, List<MemberVersion> releases) {
                         first ->
                                 new VersionRange(
                                         text,
-                                        Releases.ALL.stream()
+                                        NacosReleases.ALL.stream()
                                                 .filter(
                                                         one ->
-                                                                !Releases.isBelow(
-                                                                                one, first.oldest())
-                                                                        && !Releases.isBelow(
-                                                                                last.orElse(one),
-                                                                                one))
+                                                                one.compareTo(first.oldest()) >= 0
+                                                                        && one.compareTo(
+                                                                                        last.orElse(
+                                                                                                one))
+                                                                                <= 0)
                                                 .toList()));
     }
 

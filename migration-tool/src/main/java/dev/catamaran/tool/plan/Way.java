@@ -9,8 +9,14 @@ import java.util.List;
  * @param hops its steps in order; empty when it is closed
  * @param stops why it is closed; empty when it is open
  * @param risks what it risks even when all goes well
+ * @param driver whether {@code catamaran upgrade} performs it
  */
-public record Way(Kind kind, List<Hop> hops, List<Stop> stops, List<String> risks) {
+public record Way(Kind kind, List<Hop> hops, List<Stop> stops, List<String> risks, boolean driver) {
+
+    /** A way that the operator takes by hand. */
+    public Way(Kind kind, List<Hop> hops, List<Stop> stops, List<String> risks) {
+        this(kind, hops, stops, risks, false);
+    }
 
     /** How a way goes. */
     public enum Kind {
@@ -21,7 +27,9 @@ public record Way(Kind kind, List<Hop> hops, List<Stop> stops, List<String> risk
         /** Each server is replaced by the wanted version at once; what people try first. */
         DIRECT,
         /** Catamaran members stand in between the servers of 1.x and those of 2.x. */
-        STAGED
+        STAGED,
+        /** A standalone server is replaced, on a converted copy of its data. */
+        SINGLE
     }
 
     /**

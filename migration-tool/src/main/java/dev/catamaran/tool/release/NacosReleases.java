@@ -25,6 +25,9 @@ public final class NacosReleases {
                     .map(NacosReleases::version)
                     .toList();
 
+    /** The minor releases of {@link #ALL}, for messages. */
+    static final String LISTED = "1.0 to 1.4, 2.0 to 2.5 and 3.0 to 3.2";
+
     /** The RocksDB of a release's raft logs, oldest first. */
     public enum RocksDb {
         V5("5.18"),
@@ -76,6 +79,12 @@ public final class NacosReleases {
         return rocksDb(release).filter(rocks -> rocks.compareTo(RocksDb.V7) >= 0).isPresent();
     }
 
+    /** Whether the later release may refuse writes if it starts on the earlier one's raft logs. */
+    public static boolean needsRebuiltLogs(MemberVersion from, MemberVersion to) {
+        return rocksDb(from).equals(Optional.of(RocksDb.V5))
+                && rocksDb(to).equals(Optional.of(RocksDb.V8));
+    }
+
     /** Whether its files lack persistent records, so that only a running server has them all. */
     public static boolean keepsRecordsOnlyInMemory(MemberVersion release) {
         return between(release, "1.3.1", "1.4.0");
@@ -104,6 +113,11 @@ public final class NacosReleases {
     /** Whether it can read the persistent records of 1.x. */
     public static boolean reads1xStore(MemberVersion release) {
         return release.below2() || hasDoubleWrite(release);
+    }
+
+    /** Whether it reads them with its default settings. */
+    public static boolean reads1xStoreByDefault(MemberVersion release) {
+        return reads1xStore(release) && !hasOptionalDoubleWrite(release);
     }
 
     /** Whether it needs Java 17, and has the v3 admin API and a port for the console. */

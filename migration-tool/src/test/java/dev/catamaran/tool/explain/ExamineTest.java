@@ -73,8 +73,9 @@ class ExamineTest {
             server.with(state, "{\"version\":\"2.5.1\",\"startup_mode\":\"standalone\"}");
 
             assertThat(examined(old)).containsExactly("logins-off");
+            assertThat(planned(old, "2.5.1")).contains("single-way-open");
             assertThat(planned(old, "2.0.4"))
-                    .contains("planned-hop-standalone-not-copied")
+                    .contains("planned-hop-standalone-not-copied", "upgrade-refused")
                     .doesNotContain("planned-hop-rocksdb-downgrade");
             assertThat(finding(server, "port-blocked").path("what").asString(""))
                     .startsWith("port " + (port(server) + 1000));

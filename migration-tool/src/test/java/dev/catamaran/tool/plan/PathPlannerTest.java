@@ -6,6 +6,7 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
+import dev.catamaran.tool.release.NacosReleases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -30,11 +31,10 @@ class PathPlannerTest {
                         "roll 1.4.2 to 2.0.4",
                         "close the double write",
                         "roll 2.0.4 to 2.2.3",
-                        "roll 2.2.3 to 2.3.2",
-                        "roll 2.3.2 to 2.5.1");
+                        "roll 2.2.3 to 2.5.1");
         assertThat(rolling.hops())
                 .extracting(Hop::noWayBack)
-                .containsExactly(false, true, true, true, false);
+                .containsExactly(false, true, true, true);
         assertThat(rolling.risks().get(0)).contains("5 of 577");
     }
 
@@ -123,7 +123,7 @@ class PathPlannerTest {
     @Test
     void takesTwoSnapshotsWithJsonAndAToken() {
         for (String from : List.of("2.5.1", "3.0.1")) {
-            assertThat(way(situation(from, "3.1.0"), Kind.ROLLING).hops().get(0).commands().get(0))
+            assertThat(byHand(from, "3.1.0").hops().get(0).commands().get(0))
                     .contains("twice", "application/json", "Bearer $TOKEN");
         }
     }
@@ -142,7 +142,7 @@ class PathPlannerTest {
 
     @Test
     void extendsTheDatabaseByACommandAtEachHopThatNeedsIt() {
-        assertThat(way(situation("2.0.4", "3.1.0"), Kind.ROLLING).hops())
+        assertThat(byHand("2.0.4", "3.1.0").hops())
                 .flatExtracting(Hop::commands)
                 .filteredOn(command -> command.startsWith("catamaran schema apply"))
                 .extracting(command -> command.replaceAll(" +#.*", ""))
@@ -229,6 +229,7 @@ class PathPlannerTest {
                 List.of(
                         List.of("9.9.9", "10.0.0"),
                         List.of("0.8.0", "2.5.0"),
+                        List.of("2.5.1", "3.3.0"),
                         List.of("1.4.2", "2.6.0"))) {
             Situation s = situation(strange.get(0), strange.get(1));
 
@@ -240,7 +241,7 @@ class PathPlannerTest {
 
     @Test
     void everyCommandOfOursIsOneThatCanBeRun() {
-        Way rolling = way(situation("2.5.1", "3.0.3"), Kind.ROLLING);
+        Way rolling = byHand("2.5.1", "3.0.3");
 
         List<String> commands = rolling.hops().get(0).commands();
         assertThat(commands.get(0)).contains("doSnapshot").contains("/v1/core/ops/raft");
@@ -263,12 +264,12 @@ class PathPlannerTest {
 
     @Test
     void saysAtEachHopWhatItsReleasesChanged() {
-        Way rolling = way(situation("2.0.4", "3.0.3"), Kind.ROLLING);
+        Way rolling = byHand("2.0.4", "3.0.3");
 
         assertThat(checksOf(rolling, "roll 2.0.4 to 2.2.3"))
                 .anyMatch(check -> check.contains("encrypted_data_key"))
                 .anyMatch(check -> check.contains("token.secret.key"));
-        assertThat(checksOf(rolling, "roll 2.3.2 to 2.5.1"))
+        assertThat(checksOf(rolling, "roll 2.2.3 to 2.5.1"))
                 .anyMatch(check -> check.contains("config_info_gray"));
         assertThat(checksOf(rolling, "roll 2.5.1 to 3.0.3"))
                 .anyMatch(check -> check.contains("8080"))
@@ -314,9 +315,7 @@ class PathPlannerTest {
                                     hop.to().below2() && rank(hop.to()) == 0
                                             ? 0
                                             : rank(hop.from()));
-                    assertThat(
-                                    hop.from().below2()
-                                            && !Releases.isBelow(hop.to(), Releases.WITHOUT_1X))
+                    assertThat(hop.from().below2() && !NacosReleases.reads1xStore(hop.to()))
                             .as(where)
                             .isFalse();
                 }
@@ -333,7 +332,9 @@ class PathPlannerTest {
     }
 
     private static int rank(MemberVersion version) {
-        return Releases.rocks(version).map(Releases.Rocks::rank).orElse(0);
+        return NacosReleases.rocksDb(version)
+                .map(rocks -> Integer.parseInt(rocks.text().substring(0, 1)))
+                .orElse(0);
     }
 
     private static List<String> checksOf(Way way, String title) {
@@ -375,5 +376,12 @@ class PathPlannerTest {
 
     private static MemberVersion v(String text) {
         return MemberVersion.parse(text).orElseThrow();
+    }
+
+    /** The driver refuses a cluster of two. */
+    private static Way byHand(String from, String to) {
+        return way(
+                new Situation(v(from), v(to), 2, Storage.UNKNOWN, OptionalLong.empty()),
+                Kind.ROLLING);
     }
 }

@@ -59,7 +59,9 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "VERSION",
-            description = "Version that the cluster shall go to: names what that hop would lose.")
+            description =
+                    "The target version: says whether catamaran upgrade goes there, and what"
+                            + " replacing the servers by hand would lose.")
     private @Nullable String to;
 
     @Mixin private ClusterLogin login = new ClusterLogin();

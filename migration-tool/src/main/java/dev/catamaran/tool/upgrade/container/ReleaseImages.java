@@ -1,5 +1,8 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -26,7 +29,8 @@ public record ReleaseImages(Map<String, String> releases) {
      * Fails unless a release can be the target of this way; the planner judges those of the others.
      */
     public static String require(String release, Way way) throws IOException {
-        if (way == Way.STAGED && !release.matches("2\\.[3-9]\\..*")) {
+        if (way == Way.STAGED
+                && MemberVersion.parse(release).filter(UpgradePolicy::canFollowMember).isEmpty()) {
             throw new IOException("it holds Nacos " + release);
         }
         return release;
@@ -34,7 +38,9 @@ public record ReleaseImages(Map<String, String> releases) {
 
     /** What to do about an image that cannot be used. */
     public static String remedy(Way way) {
-        return way == Way.STAGED ? "name an image of Nacos 2.3 to 2.5" : "name an image of Nacos";
+        return way == Way.STAGED
+                ? "name an image of Nacos " + UpgradePolicy.STAGED_TARGETS
+                : "name an image of Nacos";
     }
 
     public List<String> versions() {
@@ -45,9 +51,9 @@ public record ReleaseImages(Map<String, String> releases) {
         return versions().get(releases.size() - 1);
     }
 
-    /** The value for {@code schema --to}. Nacos 3.0 needs no table that 2.5 lacks. */
+    /** The value for {@code schema --to}. */
     public String schemaVersion() {
-        return target().startsWith("3.") ? "2.5" : target();
+        return NacosReleases.schemaVersion(NacosReleases.version(target()));
     }
 
     /** The image of a release; of two, the later in the file. */

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,7 @@ final class Nacos2Archive {
         try {
             if (Files.isRegularFile(archive)) {
                 Optional<MemberVersion> version = version(archive);
-                if (version.filter(one -> !staged || (one.major() == 2 && one.minor() >= 3))
+                if (version.filter(one -> !staged || UpgradePolicy.canFollowMember(one))
                         .isPresent()) {
                     return version.map(MemberVersion::text);
                 }
@@ -47,7 +48,10 @@ final class Nacos2Archive {
                         "nacos2-archive",
                         archive + " " + fault,
                         "name nacos-server-VERSION.tar.gz%s, as it was downloaded"
-                                .formatted(staged ? " of Nacos 2.3 to 2.5" : "")));
+                                .formatted(
+                                        staged
+                                                ? " of Nacos " + UpgradePolicy.STAGED_TARGETS
+                                                : "")));
         return Optional.empty();
     }
 

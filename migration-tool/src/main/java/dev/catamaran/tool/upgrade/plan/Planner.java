@@ -5,6 +5,10 @@ import static dev.catamaran.tool.upgrade.plan.Software.NACOS_2;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.release.UpgradePolicy.Method;
+import dev.catamaran.tool.release.UpgradePolicy.Obstacle;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Step.Kind;
@@ -51,8 +55,10 @@ public final class Planner {
             if (node.leaders().containsKey(EMBEDDED_STORAGE_GROUP)) {
                 obstacles.add(
                         address
-                                + " keeps its configuration in embedded storage; move it to a"
-                                + " database first, with catamaran schema import-derby");
+                                + ": "
+                                + UpgradePolicy.EMBEDDED_STORAGE.reason()
+                                + "; "
+                                + UpgradePolicy.EMBEDDED_STORAGE.remedy());
             }
         }
         return obstacles;
@@ -60,16 +66,15 @@ public final class Planner {
 
     private static Optional<String> versionObstacle(String version, UpgradeFile file) {
         Optional<MemberVersion> parsed = MemberVersion.parse(version);
-        if (parsed.isEmpty() || parsed.get().minor() < 3) {
+        if (parsed.isEmpty()) {
             return Optional.of("and the driver needs 1.3 or later; see catamaran plan");
         }
-        int minor = parsed.get().minor();
-        int patch = parsed.get().patch();
-        if (minor == 4 && patch == 0) {
-            return Optional.of(
-                    "which cannot be replaced one at a time; go to 1.4.1 or later first");
+        Optional<Obstacle> obstacle = UpgradePolicy.sourceObstacle(Method.STAGED, parsed.get());
+        if (obstacle.isPresent()) {
+            return obstacle.map(one -> "but " + one.reason() + "; " + one.remedy());
         }
-        if (minor == 3 && patch > 0 && !file.has(CommandName.PREPARE_CATAMARAN)) {
+        if (NacosReleases.keepsRecordsOnlyInMemory(parsed.get())
+                && !file.has(CommandName.PREPARE_CATAMARAN)) {
             return Optional.of(
                     "whose files do not hold the records; add the command prepare-catamaran, as in"
                             + " the file that catamaran upgrade init writes");

@@ -1,6 +1,13 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import static dev.catamaran.tool.release.NacosReleases.version;
+
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.release.UpgradePolicy.Method;
+import dev.catamaran.tool.release.UpgradePolicy.Obstacle;
+import dev.catamaran.tool.release.UpgradePolicy.Run;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step.Kind;
 import java.util.ArrayList;
@@ -15,23 +22,9 @@ import java.util.stream.IntStream;
 public final class SwapPlanner {
 
     /** The key by which the operator accepts a target that was never run. */
-    public static final String UNTESTED_TARGET = "untested-target";
-
-    /** The releases of 3.x that a roll has run to; see docs/compatibility.md. */
-    private static final Set<String> TESTED_3X = Set.of("3.0.3");
-
-    private static final MemberVersion FIRST_WITH_STORE_METRICS = version("2.0.2");
-    private static final MemberVersion WITHOUT_1X_STORE = version("2.2.0");
-    private static final MemberVersion LAST_2X = version("2.5.0");
-    private static final MemberVersion FIRST_3X = version("3.0.0");
-    private static final MemberVersion WITHOUT_HTTP_CLIENTS = version("3.2.0");
-    private static final MemberVersion WITHOUT_NAMESPACE_MIGRATION = version("3.3.0");
+    public static final String UNTESTED_TARGET = UpgradePolicy.UNTESTED_TARGET;
 
     private SwapPlanner() {}
-
-    private static MemberVersion version(String text) {
-        return MemberVersion.parse(text).orElseThrow();
-    }
 
     private static boolean isBefore(MemberVersion one, MemberVersion other) {
         return one.compareTo(other) < 0;
@@ -39,7 +32,7 @@ public final class SwapPlanner {
 
     /** Whether a server of this release has the 1.x store beside the 2.x store. */
     public static boolean hasTwoStores(MemberVersion release) {
-        return !isBefore(release, FIRST_WITH_STORE_METRICS) && isBefore(release, WITHOUT_1X_STORE);
+        return NacosReleases.reportsDoubleWrite(release);
     }
 
     /**
@@ -56,81 +49,57 @@ public final class SwapPlanner {
         }
         MemberVersion from = oldest.get();
         MemberVersion target = version(releases.get(releases.size() - 1));
-        Optional<Finding> closed =
-                way == Way.SINGLE
-                        ? whyNoSingleWay(cluster, from, target)
-                        : whyNoRoll(cluster, from, target);
-        if (!isBefore(from, target)) {
-            closed =
-                    noWay(
-                            "every server runs Nacos %s or later already".formatted(target),
-                            "name a later release as the target");
-        }
-        if (closed.isPresent() || way == Way.SINGLE) {
-            return closed.stream().toList();
-        }
-        List<Finding> findings = new ArrayList<>();
-        if (!isBefore(target, FIRST_3X)
-                && !TESTED_3X.contains(target.text())
-                && !accepted.contains(UNTESTED_TARGET)) {
-            findings.add(
-                    new Finding(
-                            "",
-                            UNTESTED_TARGET,
-                            "of Nacos 3.x, the driver has only run to %s, and the target is %s"
-                                    .formatted(String.join(", ", new TreeSet<>(TESTED_3X)), target),
-                            "take that release. Or read the target's upgrade notes, add the tables"
-                                    + " that it needs, and give --accept "
-                                    + UNTESTED_TARGET));
-        }
-        return findings;
+        Run run = new Run(way == Way.SINGLE ? Method.SINGLE : Method.ROLLING, from, target);
+        return clusterObstacle(cluster, run)
+                .or(() -> UpgradePolicy.obstacle(run).flatMap(SwapPlanner::noWay))
+                .or(
+                        () ->
+                                hops(from, releases).stream()
+                                        .flatMap(hop -> UpgradePolicy.unlisted(hop).stream())
+                                        .findFirst()
+                                        .flatMap(
+                                                unlisted ->
+                                                        noWay(
+                                                                unlisted.reason(),
+                                                                "remove it from via in the file")))
+                .or(
+                        () ->
+                                UpgradePolicy.untested(target)
+                                        .filter(one -> !accepted.contains(one.id()))
+                                        .map(
+                                                one ->
+                                                        new Finding(
+                                                                "",
+                                                                one.id(),
+                                                                one.reason(),
+                                                                one.remedy())))
+                .stream()
+                .toList();
     }
 
-    private static Optional<Finding> whyNoSingleWay(
-            ClusterState cluster, MemberVersion from, MemberVersion target) {
-        if (!cluster.nodes().get(0).leaders().isEmpty()) {
-            return noWay("the server runs in cluster mode", "see catamaran plan");
+    private static Optional<Finding> clusterObstacle(ClusterState cluster, Run run) {
+        if (run.method() == Method.SINGLE) {
+            return cluster.nodes().get(0).leaders().isEmpty()
+                    ? Optional.empty()
+                    : noWay(
+                            "the server runs in cluster mode",
+                            "write the file again with catamaran upgrade init; for a cluster of"
+                                    + " one, take the parallel way of catamaran plan");
         }
-        if (isBefore(from, version("1.3.0"))
-                || !isBefore(from, LAST_2X)
-                || isBefore(target, LAST_2X)
-                || !isBefore(target, FIRST_3X)) {
-            return noWay(
-                    "a single server goes from 1.3 to 2.4 to Nacos 2.5, not from %s to %s"
-                            .formatted(from, target),
-                    "name a target of 2.5, or see catamaran plan");
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Finding> whyNoRoll(
-            ClusterState cluster, MemberVersion from, MemberVersion target) {
-        if (from.below2() || !cluster.running(Software.CATAMARAN).isEmpty()) {
+        if (run.from().below2() || !cluster.running(Software.CATAMARAN).isEmpty()) {
             return noWay(
                     "a roll needs Nacos 2.x on every node",
                     "write the file again with catamaran upgrade init");
         }
-        if (isBefore(from, FIRST_WITH_STORE_METRICS) || !isBefore(from, FIRST_3X)) {
-            return noWay("a roll begins at 2.0.2 to 2.5, not at " + from, "see catamaran plan");
-        }
-        if (cluster.nodes().stream()
-                .anyMatch(node -> node.leaders().containsKey(Planner.EMBEDDED_STORAGE_GROUP))) {
-            return noWay(
-                    "the cluster keeps its configuration in embedded storage",
-                    "move it to a database first, with catamaran schema import-derby");
-        }
-        if (isBefore(target, LAST_2X) || (isBefore(from, LAST_2X) && !isBefore(target, FIRST_3X))) {
-            return noWay(
-                    "a roll from %s ends at 2.5, not at %s".formatted(from, target),
-                    "name a target of 2.5; a second upgrade can go on to 3.x");
-        }
-        if (!isBefore(target, WITHOUT_NAMESPACE_MIGRATION)) {
-            return noWay(
-                    "Nacos %s does not migrate the configs of the default namespace, which would vanish"
-                            .formatted(target),
-                    "go to a release from 3.0 to 3.2 first");
-        }
-        return Optional.empty();
+        return cluster.nodes().stream()
+                        .anyMatch(
+                                node -> node.leaders().containsKey(Planner.EMBEDDED_STORAGE_GROUP))
+                ? noWay(UpgradePolicy.EMBEDDED_STORAGE)
+                : Optional.empty();
+    }
+
+    private static Optional<Finding> noWay(Obstacle obstacle) {
+        return noWay(obstacle.reason(), obstacle.remedy());
     }
 
     private static Optional<Finding> noWay(String evidence, String remedy) {
@@ -142,7 +111,7 @@ public final class SwapPlanner {
         MemberVersion target = version(releases.get(releases.size() - 1));
         Set<MemberVersion> hops = new TreeSet<>(Set.of(target));
         releases.stream()
-                .map(SwapPlanner::version)
+                .map(NacosReleases::version)
                 .filter(one -> isBefore(from, one) && isBefore(one, target))
                 .forEach(hops::add);
         return hops;
@@ -150,7 +119,7 @@ public final class SwapPlanner {
 
     /** The clients that this target no longer serves. */
     public static List<Client> cutOff(List<Client> clients, String target) {
-        return isBefore(version(target), WITHOUT_HTTP_CLIENTS)
+        return NacosReleases.servesHttpClients(version(target))
                 ? List.of()
                 : clients.stream().filter(client -> !client.grpc()).toList();
     }

@@ -106,6 +106,8 @@ class PlanCommandTest {
         "1.3.2, 2.5.1, embedded",
         "1.4.2, 3.0.3, external",
         "2.0.4, 2.5.x, unknown",
+        "2.0.3, 3.1.0, external",
+        "1.4.0, 2.5.1, external",
         "3.0.1, 3.1.0, external"
     })
     void everyCommandOfAPlanParses(String from, String to, String storage) {
