@@ -43,4 +43,9 @@ public final class HostNames {
     public static void askFirst(Source source) {
         first = source;
     }
+
+    /** The address at which the tool's HTTP clients reach this host. */
+    public static InetAddress resolve(String host) throws UnknownHostException {
+        return RESOLVER.resolve(host)[0];
+    }
 }

@@ -132,11 +132,6 @@ public final class PathPlanner {
         return Changes.schemaCommands(s, s.to());
     }
 
-    /** Whether the later release writes raft logs that the earlier one cannot read. */
-    public static boolean changesRocksDb(MemberVersion from, MemberVersion to) {
-        return !NacosReleases.rocksDb(from).equals(NacosReleases.rocksDb(to));
-    }
-
     /** The releases that a roll by hand passes, the first and the last included. */
     private static List<MemberVersion> waypoints(Situation s) {
         List<MemberVersion> versions = new ArrayList<>(List.of(s.from()));

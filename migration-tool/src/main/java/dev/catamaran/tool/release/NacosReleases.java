@@ -120,6 +120,14 @@ public final class NacosReleases {
         return reads1xStore(release) && !hasOptionalDoubleWrite(release);
     }
 
+    /**
+     * Whether a release from 2.0 on answers "ok" to a persistent write that a former raft leader
+     * has refused.
+     */
+    public static boolean acknowledgesRefusedWrites(MemberVersion release) {
+        return !since(release, "2.0.4");
+    }
+
     /** Whether it needs Java 17, and has the v3 admin API and a port for the console. */
     public static boolean isNacos3(MemberVersion release) {
         return since(release, "3.0.0");

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -9,6 +10,7 @@ import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import dev.catamaran.tool.upgrade.plan.SwapPlanner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,7 @@ public final class Admission {
     public JobProgress upgrade(Platform platform, Set<String> accepted)
             throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
+        refuseUnfinishedRestart();
         Optional<JobProgress> resumed = resumed();
         if (resumed.isPresent()) {
             if (resumed.get().rollback()) {
@@ -74,6 +77,59 @@ public final class Admission {
         return JobProgress.of(false, steps, paused());
     }
 
+    private void refuseUnfinishedRestart() throws StepFailedException {
+        if (resumed().filter(JobProgress::restarts).isPresent()) {
+            throw new StepFailedException(
+                    "a restart of this cluster has not ended. Finish it with catamaran upgrade"
+                            + " restart, or add --take-over");
+        }
+    }
+
+    /** The progress with which a rolling restart begins or goes on. */
+    public JobProgress restart(Platform platform) throws StepFailedException, InterruptedException {
+        refuseOtherDrivers();
+        if (resumed().isPresent()) {
+            return resumed()
+                    .filter(JobProgress::restarts)
+                    .orElseThrow(
+                            () ->
+                                    new StepFailedException(
+                                            "an upgrade of this cluster has not ended. Finish it or"
+                                                    + " roll it back first"));
+        }
+        if (observer.file().way() == Way.SINGLE) {
+            throw new StepFailedException(
+                    "a single server has no peer to take its clients. Restart it as you usually"
+                            + " do");
+        }
+        if (!observer.file().has(CommandName.STOP_SAME)) {
+            throw new StepFailedException(
+                    "your own commands cannot restart a cluster. Write a file with catamaran"
+                            + " upgrade init --ssh, --compose or --statefulset");
+        }
+        Set<Software> allowed = Step.of(Step.Kind.RESTART).allowed();
+        refuse(
+                "a restart needs a healthy cluster of Nacos 2.x or 3.x. Repair what catamaran"
+                        + " doctor reports, or upgrade first",
+                observer.poll(
+                        "a healthy cluster",
+                        Duration.ofSeconds(15),
+                        () -> observer.state().unready(allowed)));
+        platform.traffic().describe().forEach(note -> observer.log().accept("  note: " + note));
+        String release =
+                observer.awaitState("a healthy cluster", now -> now.unready(allowed))
+                        .nodes()
+                        .get(0)
+                        .version();
+        List<Step> steps =
+                new ArrayList<>(List.of(new Step(Step.Kind.PREFLIGHT, 0, release, release)));
+        for (int number = 1; number <= observer.file().nodes().size(); number++) {
+            steps.add(new Step(Step.Kind.RESTART, number, release, release));
+        }
+        steps.add(new Step(Step.Kind.REBALANCE, 0, release, release));
+        return JobProgress.of(false, steps, paused());
+    }
+
     private boolean writesTwice() throws StepFailedException, InterruptedException {
         List<Stores> stores = new ArrayList<>();
         observer.await(
@@ -88,6 +144,7 @@ public final class Admission {
     /** The progress with which a rollback begins or goes on. */
     public JobProgress rollback() throws StepFailedException {
         refuseOtherDrivers();
+        refuseUnfinishedRestart();
         Optional<JobProgress> resumed = resumed();
         if (resumed.isPresent() && resumed.get().rollback()) {
             return resumed.get();

@@ -6,10 +6,13 @@ import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The servers as the driver reaches them. No call waits for a server: the driver repeats them. */
 public interface ClusterClient {
@@ -65,6 +68,17 @@ public interface ClusterClient {
      * Called from another thread than the other methods.
      */
     Reading observe(List<String> nodes, List<Canary> canaries) throws InterruptedException;
+
+    /**
+     * Asks the owners of instances that only some nodes list. Called from both threads.
+     *
+     * @param lists the healthy ephemeral instances of each node that answered
+     */
+    Map<String, Liveness> liveness(Set<String> instances, Map<String, Set<String>> lists)
+            throws IOException;
+
+    /** The calls around the stop and the start of a server. */
+    RestartClient restarts();
 
     /** The calls that only the rolling and the single way need. */
     SwapClient swaps();

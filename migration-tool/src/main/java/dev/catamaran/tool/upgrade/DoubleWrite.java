@@ -120,21 +120,29 @@ record DoubleWrite(Observer observer) {
                             : unused.problems();
                 });
         job.setMark(JobProgress.ORDERED, "yes");
+        keepClosed();
+        observer.pause(SWITCH_ROUND);
+    }
+
+    /**
+     * A later release stores the switches without this one, which a returning server reads as on.
+     */
+    void keepClosed() throws StepFailedException, InterruptedException {
         observer.await(
                 "every server to close its double write",
                 () -> {
-                    List<String> open = new ArrayList<>();
-                    stores().forEach(
-                                    (address, one) -> {
-                                        if (!one.isClosed()) {
-                                            open.add(address + " has not closed it");
-                                        }
-                                    });
-                    if (!open.isEmpty()) {
-                        client().closeDoubleWrite(node);
+                    Map<String, Stores> stores = stores();
+                    List<String> on1x = servingFrom1x(stores);
+                    if (!on1x.isEmpty()) {
+                        return List.of(on1x + " serve from the 1.x store; see catamaran doctor");
                     }
-                    return open;
+                    stores.values().removeIf(Stores::isClosed);
+                    if (!stores.isEmpty()) {
+                        client().closeDoubleWrite(stores.keySet().iterator().next());
+                    }
+                    return stores.keySet().stream()
+                            .map(address -> address + " has not closed it")
+                            .toList();
                 });
-        observer.pause(SWITCH_ROUND);
     }
 }

@@ -45,7 +45,8 @@ public final class Driver {
         FAILED,
         INTERRUPTED,
         /** A step failed or did harm, and was taken back. */
-        UNDONE
+        UNDONE,
+        RESTARTED
     }
 
     /**
@@ -115,6 +116,7 @@ public final class Driver {
     private final Gate gate;
     private final Watcher watcher;
     private final PhaseChange phases;
+    private final RestartSequence sequence;
     private AllowedMissing allowedMissing;
 
     public Driver(
@@ -130,6 +132,7 @@ public final class Driver {
         this.job = new RunningJob(observer, platform, store, progress);
         this.canaries = new Canaries(observer, store.id(), options.host());
         this.gate = new Gate(observer, job, canaries, options.accepted());
+        this.sequence = new RestartSequence(gate, watcher, platform.traffic());
         this.phases =
                 new PhaseChange(
                         observer,
@@ -150,6 +153,7 @@ public final class Driver {
             if (options.takeOver()) {
                 canaries.takeOver();
             }
+            sequence.drain().finish();
             Optional<String> undoing = job.mark(Undo.CAUSE);
             if (undoing.isPresent()) {
                 watcher.watch(false, true);
@@ -165,10 +169,8 @@ public final class Driver {
             return new Result(outcome, "", job.progress());
         } catch (StepFailedException e) {
             String cause = String.valueOf(e.getMessage());
-            // an undo would not bring back instances that have ended, so the operator is asked
             return undoesHarm()
-                            && !(e instanceof StepFailedException.InstancesEnded)
-                            && !(e instanceof StepFailedException.HookFailed)
+                            && !(e instanceof StepFailedException.UndoWouldNotHelp)
                             && job.progress().current().filter(undo()::applies).isPresent()
                     ? undo(cause)
                     : stop(Outcome.FAILED, cause);
@@ -189,7 +191,7 @@ public final class Driver {
     }
 
     private Undo undo() {
-        return new Undo(observer, job, gate, phases, watcher);
+        return new Undo(observer, job, gate, phases, watcher, sequence);
     }
 
     private Result undo(String cause) {
@@ -256,7 +258,7 @@ public final class Driver {
                     job.progress().rollback() && i == steps.size() - 1
                             ? file.addresses()
                             : job.mark(JobProgress.NODE).stream().toList());
-            if (i == steps.size() - 1) {
+            if (i == steps.size() - 1 && !job.progress().restarts()) {
                 job.once(CommandName.HAND_BACK, file.addresses().get(0));
             }
             job.update(progress -> progress.withDone(result));
@@ -271,6 +273,9 @@ public final class Driver {
         if (job.progress().current().isPresent()) {
             return Outcome.PAUSED;
         }
+        if (job.progress().restarts()) {
+            return Outcome.RESTARTED;
+        }
         return job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
     }
 
@@ -281,7 +286,7 @@ public final class Driver {
                 job.once(CommandName.AFTER_NODE, node);
             }
         } catch (StepFailedException e) {
-            throw new StepFailedException.HookFailed(
+            throw new StepFailedException.UndoWouldNotHelp(
                     e.getMessage()
                             + "\nThe server has passed its gate. Repair the hook, and go on");
         }
@@ -317,7 +322,7 @@ public final class Driver {
                 }
             }
             case CATAMARAN, NACOS2, NACOS1 ->
-                    Replacement.of(observer, job, gate, watcher, step).run();
+                    Replacement.of(observer, job, gate, watcher, sequence, step).run();
             case MIRRORING -> {
                 begin(step);
                 job.setMark(JobProgress.ORDERED, "yes");
@@ -343,7 +348,7 @@ public final class Driver {
                 return gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
             }
             case ROLL, LAST_ROLL, REPLACE, ROLL_BACK, RETURN -> {
-                String swapped = new Swap(observer, job, gate, watcher, step).run();
+                String swapped = new Swap(observer, job, gate, watcher, sequence, step).run();
                 return gate.pass(step, allowedMissing) + swapped;
             }
             case DOUBLE_WRITE -> {
@@ -354,10 +359,11 @@ public final class Driver {
             }
             case REBALANCE -> {
                 begin(step);
-                String moved = new Rebalance(observer).run();
+                String moved = new Rebalance(sequence.drain()).run();
                 return gate.pass(step, allowedMissing) + moved;
             }
-            case RESTORE -> new Restoration(observer, job, gate).run();
+            case RESTART -> new Restart(observer, job, gate, watcher, sequence, step).run();
+            case RESTORE -> new Restoration(observer, job, gate, sequence.fence(), step).run();
             // no gate: a cluster that would fail one is the reason to roll back
             case BACK_TO_MIRRORING -> {
                 phases.moveTo(Phase.MIRRORING, Phase.LEGACY);
@@ -378,7 +384,8 @@ public final class Driver {
 
     private void preflight(Step step)
             throws IOException, StepFailedException, InterruptedException {
-        for (String node : file.addresses()) {
+        // a restart needs nothing installed on the nodes
+        for (String node : job.progress().restarts() ? List.<String>of() : file.addresses()) {
             job.once(CommandName.CHECK_NODE, node);
         }
         begin(step);
@@ -499,6 +506,9 @@ public final class Driver {
         // an interrupt during I/O leaves the flag set, which would cut the restoring short
         boolean interrupted = Thread.interrupted() || outcome == Outcome.INTERRUPTED;
         watcher.close();
+        for (String problem : sequence.abandon()) {
+            message += "\n" + problem;
+        }
         try {
             ExpiryPause pause = new ExpiryPause(observer, job);
             if (pause.isOn() && !interrupted) {

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Pauses the expiry checks of Nacos servers, which otherwise delete live instances when a server
@@ -45,21 +45,73 @@ record ExpiryPause(Observer observer, RunningJob job) {
      * meanwhile, and would tell the others that its share has expired.
      */
     void beginForCluster() throws StepFailedException, InterruptedException {
-        observer.await(
-                "the cluster to pause its expiry checks",
-                () -> {
-                    String node = answering().get(0);
-                    if (observer.cluster().checksAreOn(node)) {
-                        job.update(progress -> progress.withPaused(CLUSTER, true));
-                        observer.cluster().storeChecks(node, false);
-                        observer.log().accept("  paused the expiry checks of " + CLUSTER);
-                    }
-                    return List.of();
-                });
+        observer.await("the cluster to pause its expiry checks", this::pauseCluster);
+    }
+
+    /** The same for an undo, which must not wait for a cluster that the harm keeps from writing. */
+    void beginIfPossible() throws StepFailedException, InterruptedException {
+        if (!isOnForCluster()) {
+            observer
+                    .poll(
+                            "the cluster to pause its expiry checks",
+                            EXPIRY_ROUND,
+                            this::pauseCluster)
+                    .stream()
+                    .findFirst()
+                    .ifPresent(
+                            problem ->
+                                    observer.log()
+                                            .accept(
+                                                    "  warning: the expiry checks may be running: "
+                                                            + problem));
+        }
+    }
+
+    private List<String> pauseCluster() throws IOException {
+        List<String> nodes = answering();
+        if (observer.cluster().checksAreOn(nodes.get(0))) {
+            job.update(progress -> progress.withPaused(CLUSTER, true));
+            observer.cluster().storeChecks(nodes.get(0), false);
+            observer.log().accept("  paused the expiry checks of " + CLUSTER);
+        }
+        if (isOnForCluster()) {
+            setInMemory(nodes, false);
+        }
+        return List.of();
+    }
+
+    /** Nacos 2.2.0 to 2.4.0 never apply a stored switch, so each server gets it in memory too. */
+    private void setInMemory(List<String> nodes, boolean on) throws IOException {
+        for (String node : nodes) {
+            observer.cluster().setChecks(node, on);
+        }
+        Optional<String> replaced =
+                job.mark(JobProgress.NODE)
+                        .filter(node -> observer.cluster().node(node).problems().isEmpty());
+        if (replaced.isPresent()) {
+            observer.cluster().setChecks(replaced.get(), on);
+        }
+    }
+
+    /** Extends the pause to a server that has started since it began. */
+    void include(String server) throws IOException {
+        if (isOnForCluster() || paused().contains(server)) {
+            observer.cluster().setChecks(server, false);
+        }
+    }
+
+    private boolean isOnForCluster() {
+        return paused().contains(CLUSTER);
+    }
+
+    private List<String> paused() {
+        return job.progress().paused().stream()
+                .filter(entry -> !entry.startsWith(PushHold.PREFIX))
+                .toList();
     }
 
     boolean isOn() {
-        return !job.progress().paused().isEmpty();
+        return !paused().isEmpty();
     }
 
     /** Ends a pause, and lets the resumed checks run once, so that the gate sees what they do. */
@@ -73,7 +125,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
 
     /** Restores every server that can be reached, and fails if one is left. */
     void end() throws IOException, StepFailedException, InterruptedException {
-        List<String> paused = job.progress().paused();
+        List<String> paused = paused();
         List<String> left = new ArrayList<>();
         for (String server : paused) {
             if (!observer.poll(
@@ -110,13 +162,13 @@ record ExpiryPause(Observer observer, RunningJob job) {
     }
 
     private List<String> resumeCluster() throws IOException {
+        if (paused().size() < job.progress().paused().size()) {
+            // a server stores all the switches in its memory
+            return List.of("storing a switch now could hold the pushes for good");
+        }
         List<String> nodes = answering();
         observer.cluster().storeChecks(nodes.get(0), true);
-        for (String node : nodes) {
-            if (!observer.cluster().checksAreOn(node)) {
-                return List.of(node + " still has its checks off");
-            }
-        }
+        setInMemory(nodes, true);
         observer.log().accept("  resumed the expiry checks of " + CLUSTER);
         return List.of();
     }
@@ -124,10 +176,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
     /** The nodes that can store a switch. The one being replaced may be broken, and is left out. */
     private List<String> answering() throws IOException {
         String replaced = job.mark(JobProgress.NODE).orElse("");
-        ClusterState cluster = observer.state();
-        List<String> nodes = new ArrayList<>(cluster.runningBesides(Software.CATAMARAN, replaced));
-        nodes.addAll(cluster.runningBesides(Software.NACOS_2, replaced));
-        nodes.addAll(cluster.runningBesides(Software.NACOS_3, replaced));
+        List<String> nodes = observer.state().oldestFirstBesides(replaced);
         if (nodes.isEmpty()) {
             throw new IOException("no other node answers");
         }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -42,10 +43,10 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
     }
 
     /** Waits until every node has been ready for the whole settle time. */
-    void settle(Step step) throws StepFailedException, InterruptedException {
+    void settle(Step step, long readySinceMs) throws StepFailedException, InterruptedException {
         Duration settle = observer.file().times().settle();
         observer.log().accept("  every node is ready; settling for " + settle.toSeconds() + " s");
-        AtomicLong sinceMs = new AtomicLong(observer.ticker().nowMs());
+        AtomicLong sinceMs = new AtomicLong(readySinceMs);
         observer.await(
                 "every node to stay ready",
                 observer.file().times().gate().plus(settle),
@@ -172,22 +173,114 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
         canaries.check();
         requireFingerprint();
         Baseline before = job.store().baseline();
-        List<Baseline> missing = new ArrayList<>(List.of(Baseline.EMPTY));
+        List<Inventory> last = new ArrayList<>();
         try {
-            observer.await(
+            awaitAgreement(
                     "every node to hold the same records and the instances from before the step",
                     observer.agreement(
                             before,
                             reading -> {
-                                missing.set(0, before.missingFrom(reading.values()));
-                                return before.excess(missing.get(0), allowed);
+                                last.clear();
+                                last.addAll(reading.values());
+                                return before.excess(before.missingFrom(last), allowed);
                             }));
         } catch (StepFailedException failed) {
-            throw before.excess(missing.get(0), allowed).isEmpty()
+            // an undo would not bring back instances that have ended, so the operator is asked
+            throw last.isEmpty() || before.excess(before.missingFrom(last), allowed).isEmpty()
                     ? failed
-                    : new StepFailedException.InstancesEnded(String.valueOf(failed.getMessage()));
+                    : new StepFailedException.UndoWouldNotHelp(String.valueOf(failed.getMessage()));
         }
-        return summary(before, missing.get(0));
+        return summary(before, before.missingFrom(last))
+                + (step.endangersEdits() ? requireEdits(before.edits(), last) : "");
+    }
+
+    /**
+     * Waits for a comparison of the nodes. If it fails, says whether the replaced node is the odd
+     * one.
+     */
+    void awaitAgreement(String what, Observer.Check comparison)
+            throws StepFailedException, InterruptedException {
+        Duration limit = observer.file().times().gate();
+        List<String> problems = observer.poll(what, limit, comparison);
+        if (problems.isEmpty()) {
+            return;
+        }
+        StepFailedException failure =
+                new StepFailedException("waited " + limit.toSeconds() + " s for " + what, problems);
+        String node = job.mark(JobProgress.NODE).orElse("");
+        List<String> others = new ArrayList<>(observer.file().addresses());
+        boolean othersDiffer =
+                others.remove(node)
+                        && others.size() > 1
+                        && !observer.poll(
+                                        "the other nodes to agree",
+                                        Duration.ZERO,
+                                        observer.agreement(
+                                                others, Baseline.EMPTY, reading -> List.of()))
+                                .isEmpty();
+        throw othersDiffer ? failure.notCausedBy(node) : failure;
+    }
+
+    /** Returns what the summary should add. */
+    private String requireEdits(Edits before, List<Inventory> now) throws StepFailedException {
+        List<String> lost = before.lostIn(now);
+        if (lost.isEmpty()) {
+            return before.equals(Edits.NONE)
+                    ? ""
+                    : "; the weights and offline flags of %d instances and the settings of %d services were compared"
+                            .formatted(before.instances().size(), before.services().size());
+        }
+        if (accepted.contains(Edits.CHANGED)) {
+            return "; " + Baseline.some(Set.copyOf(lost));
+        }
+        throw new StepFailedException.UndoWouldNotHelp(
+                "weights, offline flags or service settings have returned to their defaults:\n  %s\nSet them again, and go on. If your operators or applications changed them, add --accept %s"
+                        .formatted(String.join("\n  ", lost), Edits.CHANGED));
+    }
+
+    /**
+     * What an undo should add to its result. The step begins anew with another baseline, so no
+     * later gate would tell.
+     */
+    String describeLostEdits() {
+        try {
+            List<String> lost =
+                    job.store()
+                            .baseline()
+                            .edits()
+                            .lostIn(observer.inventories(observer.file().addresses()).values());
+            return lost.isEmpty()
+                    ? ""
+                    : "\n"
+                            + "These have returned to their defaults. Set them again, unless you"
+                            + " changed them:\n"
+                            + "  "
+                            + String.join("\n  ", lost);
+        } catch (IOException e) {
+            return "\nWeights and offline flags could not be compared: " + e.getMessage();
+        }
+    }
+
+    /**
+     * Sets the edits of ephemeral instances again as their clients return, after a stop of all
+     * servers. Nacos 1.x keeps these edits only in memory.
+     */
+    void restoreEdits(String node) throws IOException, StepFailedException, InterruptedException {
+        Edits before = job.store().baseline().edits();
+        if (before.instances().isEmpty()) {
+            return;
+        }
+        // instances that ended during the outage never return, so running out of time is no failure
+        observer.poll(
+                "edited instances to register again",
+                Duration.ofSeconds(20),
+                () -> {
+                    Inventory now = observer.cluster().inventory(node);
+                    observer.cluster().restarts().edit(node, before.toRestoreAt(now));
+                    Set<String> waiting = new HashSet<>(before.instances().keySet());
+                    waiting.removeAll(Edits.of(List.of(now)).instances().keySet());
+                    return List.copyOf(waiting);
+                });
     }
 
     private static String summary(Baseline before, Baseline missing) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param rollback whether the remaining steps lead back to Nacos 1.x
  * @param done the results of the first steps
  * @param marks what the current step has chosen and done so far
- * @param paused the Nacos servers whose checks the job may have turned off
+ * @param paused the Nacos servers whose checks or pushes the job may have turned off
  * @param failures each time that a step stopped the run
  */
 public record JobProgress(
@@ -60,6 +60,11 @@ public record JobProgress(
     /** The release that the job leads to; empty in the staged way. */
     public String target() {
         return steps.isEmpty() ? "" : steps.get(0).to();
+    }
+
+    /** Whether it is a job of {@code upgrade restart}. */
+    public boolean restarts() {
+        return steps.stream().anyMatch(step -> step.kind() == Step.Kind.RESTART);
     }
 
     public List<Step> remaining() {

@@ -5,11 +5,13 @@ import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.watch.Liveness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -134,14 +136,8 @@ public record Observer(
 
     /** Waits until a node can be read, and returns what it shows. */
     Inventory inventory(String address) throws StepFailedException, InterruptedException {
-        List<Inventory> read = new ArrayList<>();
-        await(
-                "the records of " + address,
-                () -> {
-                    read.add(cluster.inventory(address));
-                    return List.of();
-                });
-        return read.get(0);
+        return retry(
+                "the records of " + address, file.times().gate(), () -> cluster.inventory(address));
     }
 
     /** Reads what each of these nodes shows. */
@@ -159,14 +155,61 @@ public record Observer(
      * @param further finds other problems in each reading
      */
     Check agreement(Baseline before, Function<Map<String, Inventory>, List<String>> further) {
+        return agreement(file.addresses(), before, further);
+    }
+
+    /** The same among some nodes. */
+    Check agreement(
+            List<String> nodes,
+            Baseline before,
+            Function<Map<String, Inventory>, List<String>> further) {
         List<Agreement> state = new ArrayList<>(List.of(Agreement.UNREAD));
         return () -> {
-            SortedMap<String, Inventory> reading = inventories(file.addresses());
-            state.set(0, state.get(0).after(reading, before));
+            SortedMap<String, Inventory> reading = inventories(nodes);
+            state.set(0, state.get(0).after(reading, liveButDisputed(before, reading)));
             List<String> problems = new ArrayList<>(state.get(0).problems());
             problems.addAll(further.apply(reading));
             return problems;
         };
+    }
+
+    /**
+     * The instances of a baseline that only some nodes list, unless their owners have ended them.
+     */
+    private Set<String> liveButDisputed(Baseline before, Map<String, Inventory> reading)
+            throws IOException {
+        Map<String, Set<String>> lists = new TreeMap<>();
+        reading.forEach((node, inventory) -> lists.put(node, inventory.ephemeral()));
+        Set<String> disputed = new TreeSet<>(before.ephemeral());
+        disputed.removeIf(
+                instance ->
+                        lists.values().stream()
+                                        .map(list -> list.contains(instance))
+                                        .distinct()
+                                        .count()
+                                == 1);
+        Map<String, Liveness> known = cluster.liveness(disputed, lists);
+        disputed.removeIf(instance -> !known.getOrDefault(instance, Liveness.ASSUMED).inService());
+        return disputed;
+    }
+
+    /** A call to the servers that may fail for a moment. */
+    interface Call<T> {
+        T get() throws IOException, InterruptedException;
+    }
+
+    /** Repeats a call until it succeeds, and returns its result. */
+    <T> T retry(String what, Duration limit, Call<T> call)
+            throws StepFailedException, InterruptedException {
+        List<T> result = new ArrayList<>();
+        await(
+                what,
+                limit,
+                () -> {
+                    result.add(call.get());
+                    return List.of();
+                });
+        return result.get(0);
     }
 
     /** The other jobs that the cluster's lock names at any node that answers. */

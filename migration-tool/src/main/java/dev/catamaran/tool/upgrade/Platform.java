@@ -59,6 +59,10 @@ public interface Platform {
         return Duration.ZERO;
     }
 
+    default TrafficControl traffic() {
+        return TrafficControl.NONE;
+    }
+
     /** What the platform leaves on the nodes, for the report. */
     default List<String> leftBehind(boolean upgraded) {
         return List.of();

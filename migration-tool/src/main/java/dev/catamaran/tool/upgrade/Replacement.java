@@ -17,56 +17,35 @@ import java.util.function.Supplier;
 /**
  * Replaces the server of one node. What it does next follows from what answers there, so it can be
  * entered again at any point.
- *
- * @param stopNew stops the new server, if an attempt to start it hangs
  */
 record Replacement(
         Observer observer,
         RunningJob job,
         Gate gate,
         Watcher watcher,
+        RestartSequence sequence,
         Step step,
         Software from,
-        Software to,
-        CommandName stopNew) {
+        Software to) {
 
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(20);
 
     static Replacement of(
-            Observer observer, RunningJob job, Gate gate, Watcher watcher, Step step) {
-        return switch (step.kind()) {
-            case CATAMARAN ->
-                    new Replacement(
-                            observer,
-                            job,
-                            gate,
-                            watcher,
-                            step,
-                            Software.NACOS_1,
-                            Software.CATAMARAN,
-                            CommandName.STOP_CATAMARAN);
-            case NACOS2 ->
-                    new Replacement(
-                            observer,
-                            job,
-                            gate,
-                            watcher,
-                            step,
-                            Software.CATAMARAN,
-                            Software.NACOS_2,
-                            CommandName.STOP_NACOS2);
-            case NACOS1 ->
-                    new Replacement(
-                            observer,
-                            job,
-                            gate,
-                            watcher,
-                            step,
-                            Software.CATAMARAN,
-                            Software.NACOS_1,
-                            CommandName.STOP_NACOS1);
-            default -> throw new IllegalArgumentException(step + " is no replacement");
-        };
+            Observer observer,
+            RunningJob job,
+            Gate gate,
+            Watcher watcher,
+            RestartSequence sequence,
+            Step step) {
+        Software to =
+                switch (step.kind()) {
+                    case CATAMARAN -> Software.CATAMARAN;
+                    case NACOS2 -> Software.NACOS_2;
+                    case NACOS1 -> Software.NACOS_1;
+                    default -> throw new IllegalArgumentException(step + " is no replacement");
+                };
+        Software from = to == Software.CATAMARAN ? Software.NACOS_1 : Software.CATAMARAN;
+        return new Replacement(observer, job, gate, watcher, sequence, step, from, to);
     }
 
     void run() throws IOException, StepFailedException, InterruptedException {
@@ -130,14 +109,11 @@ record Replacement(
         if (to == Software.CATAMARAN && waitsForSnapshot(node)) {
             restartAfterSnapshots(node);
         }
-        gate.awaitReady(step);
         if (to == Software.CATAMARAN) {
+            gate.awaitReady(step);
             observer.file().companion().ifPresent(companion -> reloadConfigs(companion.address()));
         }
-        watcher.expect(Expectation.CALM);
-        // before the settle time too, since clients already use the server
-        gate.requireFingerprint();
-        gate.settle(step);
+        sequence.admit(Server.of(to), node, step);
         pause.endAndWatch();
     }
 
@@ -157,19 +133,11 @@ record Replacement(
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {
-        job.once(CommandName.BEFORE_NODE, node);
-        job.stop(step.stop(), node, from);
+        sequence.stop(Server.of(from), node);
         for (CommandName between : step.whileStopped()) {
             job.once(between, node);
         }
-        start(node);
-    }
-
-    private void start(String node) throws IOException, StepFailedException, InterruptedException {
-        Observer.Check answers = job.answersAs(to, node);
-        job.start(step.start(), stopNew, node, answers);
-        watcher.follow(step.start(), node);
-        job.awaitStart(step.start(), node, answers);
+        sequence.start(Server.of(to), node);
     }
 
     /** Waits until the member is ready, or has waited too long for a snapshot to be under way. */
@@ -234,12 +202,14 @@ record Replacement(
         observer.log()
                 .accept("  the member has no records; asking the Nacos leader for a snapshot");
         watcher.unfollow();
-        job.stop(stopNew, node, to);
+        job.stop(Server.of(to), node);
         takeSnapshots("the Nacos leader", () -> observer.state().nacosLeader());
         // moves the log that the member has received aside
         job.once(CommandName.PREPARE_NACOS1, node);
-        job.forget(List.of(stopNew, CommandName.PREPARE_NACOS1, step.start()), node);
-        start(node);
+        job.forget(
+                List.of(CommandName.STOP_CATAMARAN, CommandName.PREPARE_NACOS1, step.start()),
+                node);
+        sequence.start(Server.of(to), node);
     }
 
     /** Why no server may be stopped now. */

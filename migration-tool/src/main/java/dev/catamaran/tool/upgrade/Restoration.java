@@ -1,21 +1,27 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Puts Nacos 1.x back on a cluster of members in LEGACY. Nacos elects whichever server asks first,
  * and a leader that lacks the last writes undoes them. So the leader stops last, and every home
  * gets its records before any server starts.
  */
-record Restoration(Observer observer, RunningJob job, Gate gate) {
+record Restoration(Observer observer, RunningJob job, Gate gate, Fence fence, Step step) {
 
     private static final String SOURCE = "source";
     private static final String STOPPED = "all stopped";
@@ -26,7 +32,9 @@ record Restoration(Observer observer, RunningJob job, Gate gate) {
             job.once(CommandName.CHECK_NODE, node);
         }
         gate.takeBaselineFromAnyNode();
+        List<InstanceRecord> ephemeral = List.of();
         if (job.mark(STOPPED).isEmpty()) {
+            ephemeral = ephemeralInstances();
             stopLeaderLast(nodes);
             job.setMark(STOPPED, "yes");
         }
@@ -38,16 +46,85 @@ record Restoration(Observer observer, RunningJob job, Gate gate) {
             }
             job.once(CommandName.PREPARE_NACOS1, node);
         }
+        Server nacos = Server.of(Software.NACOS_1);
+
         for (String node : nodes) {
-            job.start(
-                    CommandName.START_NACOS1,
-                    CommandName.STOP_NACOS1,
-                    node,
-                    job.answersAs(Software.NACOS_1, node));
+            // until all have changed their raft, Nacos 1.4 can acknowledge a write that failed
+            fence.restrict(node, TrafficControl.Access.PEERS);
+            job.start(nacos.start(), nacos.stop(), node, job.answersAs(nacos, node));
+        }
+        boolean fenced = fence.renew();
+        for (String node : nodes) {
+            job.awaitStart(nacos.start(), node, job.answersAs(nacos, node));
+        }
+        gate.awaitReady(step);
+        awaitRaft();
+        gate.canaries().check();
+        if (fenced) {
+            refill(nodes.get(0), ephemeral);
         }
         for (String node : nodes) {
-            job.awaitStart(CommandName.START_NACOS1, node, job.answersAs(Software.NACOS_1, node));
+            fence.open(node);
         }
+        gate.restoreEdits(nodes.get(0));
+    }
+
+    /** None if no member can be read, which must not hold up a rollback. */
+    private List<InstanceRecord> ephemeralInstances() {
+        for (String member : observer.state().running(Software.CATAMARAN)) {
+            try {
+                return observer.cluster().inventory(member).registered().stream()
+                        .filter(InstanceRecord::healthy)
+                        .toList();
+            } catch (IOException e) {
+                observer.log().accept("  " + e.getMessage());
+            }
+        }
+        return List.of();
+    }
+
+    private void awaitRaft() throws StepFailedException, InterruptedException {
+        List<String> servers = observer.state().where(node -> node.runsAtLeast("1.4.0"));
+        // beside a server of 1.3, they keep the old raft
+        for (String server :
+                servers.equals(observer.file().addresses()) ? servers : List.<String>of()) {
+            observer.await(
+                    server + " to leave its old raft",
+                    () ->
+                            observer.cluster().restarts().hasLeftOldRaft(server)
+                                    ? List.of()
+                                    : List.of("it has not heard from all peers"));
+        }
+    }
+
+    /** Consumers would otherwise replace their cached lists with those of half-filled servers. */
+    private void refill(String node, List<InstanceRecord> instances)
+            throws StepFailedException, InterruptedException {
+        // bounded by the 15 s after which Nacos takes an instance without heartbeats for unhealthy
+        Duration limit = Duration.ofSeconds(5);
+        observer
+                .poll(
+                        "the ephemeral instances to be registered",
+                        limit,
+                        () -> {
+                            observer.cluster().restarts().register(node, instances);
+                            return List.of();
+                        })
+                .stream()
+                .findFirst()
+                .ifPresent(
+                        problem ->
+                                observer.log()
+                                        .accept(
+                                                "  warning: consumers may miss instances until"
+                                                        + " their next heartbeats: "
+                                                        + problem));
+        Set<String> keys =
+                instances.stream().map(one -> one.key().toString()).collect(Collectors.toSet());
+        observer.poll(
+                "every server to list them",
+                limit,
+                observer.agreement(new Baseline(keys, Set.of(), Edits.NONE), reading -> List.of()));
     }
 
     private void stopLeaderLast(List<String> nodes)
@@ -73,7 +150,7 @@ record Restoration(Observer observer, RunningJob job, Gate gate) {
             }
             String next =
                     left.stream().filter(node -> !node.equals(source)).findFirst().orElse(source);
-            job.stop(CommandName.STOP_CATAMARAN, next, Software.CATAMARAN);
+            job.stop(Server.of(Software.CATAMARAN), next);
         }
     }
 

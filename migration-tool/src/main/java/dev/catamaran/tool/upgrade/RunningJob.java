@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -126,27 +125,18 @@ final class RunningJob {
     }
 
     /** Stops a server, and waits until it no longer answers. */
-    void stop(CommandName name, String address, Software stopped)
+    void stop(Server server, String address)
             throws IOException, StepFailedException, InterruptedException {
-        stop(
-                name,
-                address,
-                stopped.title(),
-                node -> node.runs(stopped) || node.runs(Software.UNKNOWN));
-    }
-
-    /** The same for a server that this condition recognises. */
-    void stop(CommandName name, String address, String title, Predicate<NodeState> stillRuns)
-            throws IOException, StepFailedException, InterruptedException {
+        CommandName name = server.stop();
         if (!hasRun(name, address)) {
             begin(name, address);
             stopIfRunning(name, address, !observer.cluster().node(address).runs(Software.NONE));
             observer.await(
-                    "%s to stop at %s".formatted(title, address),
+                    "%s to stop at %s".formatted(server.title(), address),
                     observer.file().times().command(),
                     () -> {
                         NodeState node = observer.cluster().node(address);
-                        return stillRuns.test(node)
+                        return server.runs().test(node) || node.runs(Software.UNKNOWN)
                                 ? List.of("it still answers. Does a supervisor restart it?")
                                 : List.of();
                     });
@@ -217,19 +207,15 @@ final class RunningJob {
         }
     }
 
-    /** A check that this software answers at an address. */
-    Observer.Check answersAs(Software software, String address) {
-        return answersAs(software.title(), node -> node.runs(software), address);
-    }
-
-    Observer.Check answersAs(String title, Predicate<NodeState> wanted, String address) {
+    /** A check that this server answers at an address. */
+    Observer.Check answersAs(Server server, String address) {
         return () -> {
             NodeState node = observer.cluster().node(address);
-            if (wanted.test(node)) {
+            if (server.runs().test(node)) {
                 return List.of();
             }
             return node.problems().isEmpty()
-                    ? List.of(node.software().title() + " answers, not " + title)
+                    ? List.of(node.software().title() + " answers, not " + server.title())
                     : node.problems();
         };
     }

@@ -9,16 +9,12 @@ public sealed class StepFailedException extends Exception {
 
     private static final int SHOWN = 10;
 
-    /** Instances are gone from every node, which their applications may have meant. */
-    static final class InstancesEnded extends StepFailedException {
-        InstancesEnded(String message) {
-            super(message);
-        }
-    }
-
-    /** The step has passed its gate, and only the operator's hook has failed. */
-    static final class HookFailed extends StepFailedException {
-        HookFailed(String message) {
+    /**
+     * A failure that taking the step back would not cure, so the run stops and the operator
+     * decides.
+     */
+    static final class UndoWouldNotHelp extends StepFailedException {
+        UndoWouldNotHelp(String message) {
             super(message);
         }
     }
@@ -59,5 +55,12 @@ public sealed class StepFailedException extends Exception {
                         + (problems.size() > SHOWN
                                 ? "\n  and " + (problems.size() - SHOWN) + " more"
                                 : ""));
+    }
+
+    /** The same failure, for one that lies among the nodes that the step has left alone. */
+    StepFailedException notCausedBy(String node) {
+        return new UndoWouldNotHelp(
+                "%s\nThe step was not undone, because restarting %s would not cure this. Repair what catamaran doctor reports, and go on"
+                        .formatted(getMessage(), node.isEmpty() ? "a server" : node));
     }
 }

@@ -1,8 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.plan.PathPlanner;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -14,31 +12,28 @@ import dev.catamaran.tool.upgrade.plan.UndoPlan;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Swaps the Nacos server of one node for another release, forwards or back. The later release works
  * on a copy of the data, so the earlier one can return to files that it can read. What a swap does
  * next follows from what answers, so it can be entered again at any point.
  */
-record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step step) {
+record Swap(
+        Observer observer,
+        RunningJob job,
+        Gate gate,
+        Watcher watcher,
+        RestartSequence sequence,
+        Step step) {
 
     /** The mark with the time at which a single server was told to stop. */
     private static final String STOPPED_AT = "stopped at";
 
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
-
-    /** Nacos reads its users and roles every 15 s. */
-    private static final Duration TOKEN_LIMIT = Duration.ofSeconds(20);
-
-    /** One of the two servers. */
-    private record Server(
-            String title, Predicate<NodeState> runs, CommandName start, CommandName stop) {}
 
     private Server old() {
         String release = job.mark(JobProgress.FROM).orElse(step.from());
@@ -71,7 +66,7 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
 
     /** Takes the step, and returns what its summary should add. */
     String run() throws IOException, StepFailedException, InterruptedException {
-        if (step.to().startsWith("3.")) {
+        if (step.crossesTo3x()) {
             watcher.reloadConfigsOf2x();
         }
         if (job.mark(JobProgress.NODE).isEmpty() && !chooseNode()) {
@@ -93,7 +88,7 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
             job.forgetCommands(node);
             job.clearMark(JobProgress.ANSWERED);
             job.clearMark(STOPPED_AT);
-            prepareStop(node, now);
+            prepareStop(node);
         } else if (now.runs(Software.NONE) && job.mark(JobProgress.ANSWERED).isPresent()) {
             job.forget(List.of(coming().start()), node);
         }
@@ -107,18 +102,20 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
                 saveRecords(node);
                 job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
             }
-            stop(leaving(), node);
+            sequence.stop(leaving(), node);
             if (step.swapsForward()) {
                 job.once(CommandName.PREPARE_NEW, node);
             } else if (job.mark(CARRYING).isPresent()) {
                 // the database of a server that could not be read may be the fault
                 job.once(CommandName.RETURN_DERBY, node);
             }
-            start(coming(), node);
+            sequence.start(coming(), node);
         }
         job.setMark(JobProgress.ANSWERED, "yes");
         watcher.follow(coming().start(), node);
-        awaitReady(node);
+        if (isSingle()) {
+            gate.awaitReady(step);
+        }
         String summary =
                 job.mark(STOPPED_AT)
                         .map(
@@ -140,32 +137,17 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
                     });
             summary += job.mark(CARRYING).isPresent() ? carryBack(node) : "";
         }
-        watcher.expect(Expectation.CALM);
-        if (step.swapsForward()) {
-            requireTokens(node);
-        }
-        gate.requireFingerprint();
-        gate.settle(step);
+        admit(coming(), node);
         pause.endAndWatch();
         return summary;
     }
 
-    private void requireTokens(String node) throws StepFailedException, InterruptedException {
-        observer.await(
-                "the logins of applications to hold",
-                TOKEN_LIMIT,
-                () -> {
-                    List<String> problems = new ArrayList<>();
-                    for (String other : observer.file().addresses()) {
-                        if (!other.equals(node)
-                                && !observer.cluster().swaps().takesTokenOf(node, other)) {
-                            problems.add(
-                                    "%s refuses the tokens of %s. Compare their token secrets"
-                                            .formatted(node, other));
-                        }
-                    }
-                    return problems;
-                });
+    private void admit(Server server, String node)
+            throws IOException, StepFailedException, InterruptedException {
+        sequence.admit(server, node, step);
+        if (!isSingle()) {
+            new DoubleWrite(observer).keepClosed();
+        }
     }
 
     /** Returns false if no node is left to swap. */
@@ -194,27 +176,14 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
         return step.swapsForward() ? gate.unready(step, cluster) : cluster.unreadyBesides(node);
     }
 
-    private void prepareStop(String node, NodeState now)
+    private void prepareStop(String node)
             throws IOException, StepFailedException, InterruptedException {
         if (!step.swapsForward()) {
             return;
         }
-        if (!isSingle()
-                && PathPlanner.changesRocksDb(
-                        now.release().orElseThrow(),
-                        MemberVersion.parse(step.to()).orElseThrow())) {
-            // a snapshot drops the log only up to the one before it
-            for (int i = 0; i < 2; i++) {
-                observer.await(
-                        node + " to shorten its raft logs",
-                        () -> {
-                            observer.cluster().swaps().takeSnapshots(node);
-                            return List.of();
-                        });
-            }
-        }
+
         job.once(CommandName.BACKUP_RUNNING, node);
-        if (step.number() == 1 && step.to().startsWith("3.")) {
+        if (step.number() == 1 && step.crossesTo3x()) {
             // an undone Nacos 3 has left copies of configs, which have fallen behind since
             job.once(CommandName.SCHEMA, node);
         }
@@ -260,42 +229,6 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
         return "; %d records were carried back".formatted(instances.size() + settings.size());
     }
 
-    private void stop(Server server, String node)
-            throws IOException, StepFailedException, InterruptedException {
-        job.stop(server.stop(), node, server.title(), server.runs());
-    }
-
-    private void start(Server server, String node)
-            throws IOException, StepFailedException, InterruptedException {
-        Observer.Check answers = job.answersAs(server.title(), server.runs(), node);
-        job.start(server.start(), server.stop(), node, answers);
-        watcher.follow(server.start(), node);
-        job.awaitStart(server.start(), node, reloadingConfigs(node, answers));
-    }
-
-    private void awaitReady(String node) throws StepFailedException, InterruptedException {
-        observer.await(
-                "every node to be ready",
-                reloadingConfigs(node, () -> gate.unready(step, observer.state())));
-    }
-
-    /**
-     * A starting server reads its configs long before it opens its port, and is told of no change
-     * until the others see it as up. It would serve old values meanwhile.
-     */
-    private Observer.Check reloadingConfigs(String node, Observer.Check check) {
-        return () -> {
-            try {
-                if (!isSingle()) {
-                    observer.cluster().swaps().reloadConfigs(node);
-                }
-            } catch (IOException stillStarting) {
-                // the check says more, and the gate's canaries prove the configs
-            }
-            return check.problems();
-        };
-    }
-
     /** Takes a forward step back. */
     Undo.Result undo(String node, Consumer<String> announce)
             throws IOException, StepFailedException, InterruptedException {
@@ -314,13 +247,11 @@ record Swap(Observer observer, RunningJob job, Gate gate, Watcher watcher, Step 
         watcher.expect(new Expectation(Optional.of(node), Duration.ZERO));
         ExpiryPause pause = new ExpiryPause(observer, job);
         if (!isSingle()) {
-            pause.beginForCluster();
+            pause.beginIfPossible();
         }
-        stop(next(), node);
-        start(old(), node);
-        awaitReady(node);
-        watcher.expect(Expectation.CALM);
-        gate.settle(step);
+        sequence.stop(next(), node);
+        sequence.start(old(), node);
+        admit(old(), node);
         pause.end();
         job.once(CommandName.AFTER_NODE, node);
         return new Undo.Result(

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.migrate.Holdable;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -89,7 +90,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         if (on1x) {
             unfit(inventory).ifPresent(findings::add);
         }
-        if (target.startsWith("3.") && cluster.running(Software.NACOS_3).isEmpty()) {
+        if (NacosReleases.isNacos3(NacosReleases.version(target))
+                && cluster.running(Software.NACOS_3).isEmpty()) {
             namespaces().ifPresent(findings::add);
             notes.add(
                     "The console moves to port 8080, and the default namespace is stored twice, as"

@@ -24,15 +24,6 @@ public interface SwapClient {
     /** Writes as a client does. */
     void write(String address, RecordChanges changes) throws IOException;
 
-    /** Has a server take a snapshot of each of its raft groups. */
-    void takeSnapshots(String address) throws IOException;
-
-    /** How many gRPC connections of clients a server holds. */
-    int connections(String address) throws IOException;
-
-    /** Asks the busiest servers to send clients to the idlest. */
-    void rebalance(String address) throws IOException;
-
     /** The configs that differ between the namespaces that Nacos 3.x merges. */
     List<String> namespaceConflicts(String address) throws IOException;
 

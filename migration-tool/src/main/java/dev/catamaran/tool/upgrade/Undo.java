@@ -16,7 +16,13 @@ import java.util.Optional;
  * Takes back the current step after it failed or did harm. Like a step, it can be entered again
  * after a kill.
  */
-record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Watcher watcher) {
+record Undo(
+        Observer observer,
+        RunningJob job,
+        Gate gate,
+        PhaseChange phases,
+        Watcher watcher,
+        RestartSequence sequence) {
 
     /** The mark with the cause, from the decision to undo until the undo has ended. */
     static final String CAUSE = "undoing";
@@ -48,17 +54,21 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
             throws IOException, StepFailedException, InterruptedException {
         watcher.disarm();
         job.setMark(CAUSE, cause);
+        sequence.drain().finish();
         Result result =
                 switch (step.kind()) {
                     case MIRRORING -> moveBack(step, Phase.LEGACY);
                     case JRAFT -> moveBack(step, Phase.MIRRORING);
                     case ROLL, LAST_ROLL, REPLACE ->
-                            new Swap(observer, job, gate, watcher, step)
+                            new Swap(observer, job, gate, watcher, sequence, step)
                                     .undo(
                                             job.mark(JobProgress.NODE).orElseThrow(),
                                             how -> announce(step, how));
                     default -> putBack(step, job.mark(JobProgress.NODE).orElseThrow());
                 };
+        if (result.complete() && step.endangersEdits()) {
+            result = new Result(true, result.text() + gate.describeLostEdits());
+        }
         watcher.record(Event.Kind.UNDO, result.text());
         return result;
     }
@@ -80,8 +90,8 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
         boolean toNacos1 = step.kind() == Step.Kind.CATAMARAN;
         Software old = toNacos1 ? Software.NACOS_1 : Software.CATAMARAN;
         Software harmful = toNacos1 ? Software.CATAMARAN : Software.NACOS_2;
-        CommandName stop = toNacos1 ? CommandName.STOP_CATAMARAN : CommandName.STOP_NACOS2;
-        CommandName start = toNacos1 ? CommandName.START_NACOS1 : CommandName.START_CATAMARAN;
+        CommandName stop = Server.of(harmful).stop();
+        CommandName start = Server.of(old).start();
         Optional<String> obstacle = UndoPlan.obstacle(observer.state(), node, harmful);
         if (obstacle.isPresent() && !job.hasRun(stop, node)) {
             return new Result(false, "The step was not undone: " + obstacle.get() + ".");
@@ -89,8 +99,12 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
         announce(step, "stopping " + harmful.title() + " at " + node);
         watcher.expect(new Expectation(Optional.of(node), Duration.ZERO));
         ExpiryPause pause = new ExpiryPause(observer, job);
-        pause.begin(observer.state().runningBesides(Software.NACOS_1, node));
-        job.stop(stop, node, harmful);
+        if (toNacos1) {
+            pause.begin(observer.state().runningBesides(Software.NACOS_1, node));
+        } else {
+            pause.beginIfPossible();
+        }
+        sequence.stop(Server.of(harmful), node);
         Optional<String> noReturn =
                 job.hasBegun(start, node)
                         ? Optional.empty()
@@ -111,12 +125,8 @@ record Undo(Observer observer, RunningJob job, Gate gate, PhaseChange phases, Wa
         } else if (!job.hasBegun(start, node) && !UndoPlan.mustLead(observer.state())) {
             job.once(CommandName.PREPARE_NACOS1, node);
         }
-        Observer.Check answers = job.answersAs(old, node);
-        job.start(start, step.stop(), node, answers);
-        job.awaitStart(start, node, answers);
-        gate.awaitReady(step);
-        watcher.expect(Expectation.CALM);
-        gate.settle(step);
+        sequence.start(Server.of(old), node);
+        sequence.admit(Server.of(old), node, step);
         pause.end();
         if (toNacos1) {
             gate.routeConfigWrites(false);

@@ -97,6 +97,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         List<String> notes = inventory.map(UpgradeCheck::parameterCheckNote).orElse(List.of());
         CheckResult result =
                 new CheckResult(findings, notes).and(platform.check(cluster, instances, accepted));
+        if (observer.file().way() != Way.SINGLE) {
+            result = result.and(new CheckResult(List.of(), platform.traffic().describe()));
+        }
         if (healthy) {
             result = result.and(clients());
         }

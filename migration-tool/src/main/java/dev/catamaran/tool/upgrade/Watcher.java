@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.watch.Absences;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Expectation;
+import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Symptom;
 import dev.catamaran.tool.upgrade.watch.Verdict;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +49,10 @@ final class Watcher implements Observer.Alarm {
     private volatile boolean reloadsConfigs;
     private volatile @Nullable Started started;
     private volatile String unmet = "";
+
+    /** The node whose server the current step replaces; empty in other steps. */
+    private volatile String replaced = "";
+
     private volatile String ended = "";
 
     // guarded by this
@@ -54,6 +60,7 @@ final class Watcher implements Observer.Alarm {
     private Absences absences = Absences.NONE;
     private final Map<String, Long> returnedInStep = new TreeMap<>();
     private List<String> harm = List.of();
+    private boolean undoWouldHelp;
     private final Map<String, Duration> longestGaps = new TreeMap<>();
     private OptionalLong outageSinceMs = OptionalLong.empty();
     private Event lastSample = Event.of(0, Event.Kind.SAMPLE, "");
@@ -76,6 +83,7 @@ final class Watcher implements Observer.Alarm {
         armed = stopsTheStep;
         sendsCanaries = withCanaries;
         reloadsConfigs = false;
+        replaced = "";
         expected = Expectation.CALM;
         started = null;
         longestGaps.clear();
@@ -86,6 +94,12 @@ final class Watcher implements Observer.Alarm {
 
     void expect(Expectation disturbance) {
         expected = disturbance;
+        disturbance.replaced().ifPresent(node -> replaced = node);
+    }
+
+    void expectHeldPushes(boolean held) {
+        Expectation now = expected;
+        expected = new Expectation(now.replaced(), now.writeGap(), held);
     }
 
     /**
@@ -137,7 +151,8 @@ final class Watcher implements Observer.Alarm {
             throw new StepFailedException(ended);
         }
         if (armed && !harm.isEmpty()) {
-            throw new StepFailedException("the cluster took harm", harm);
+            StepFailedException failure = new StepFailedException("the cluster took harm", harm);
+            throw undoWouldHelp ? failure : failure.notCausedBy(replaced);
         }
     }
 
@@ -182,7 +197,8 @@ final class Watcher implements Observer.Alarm {
             }
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
-            judge(observer.cluster().observe(observer.file().addresses(), canaries()), during);
+            Reading reading = observer.cluster().observe(observer.file().addresses(), canaries());
+            judge(liveness(take(reading, during), reading, during));
             if (reloadsConfigs) {
                 observer.file().addresses().stream()
                         .filter(address -> !during.replaced().equals(Optional.of(address)))
@@ -192,7 +208,7 @@ final class Watcher implements Observer.Alarm {
             Thread.currentThread().interrupt();
         } catch (RuntimeException bug) {
             // it would end the thread's schedule, and the upgrade would go on unwatched
-            harmed(List.of("the cluster cannot be watched: " + bug));
+            harmed(List.of("the cluster cannot be watched: " + bug), false);
         }
     }
 
@@ -210,7 +226,21 @@ final class Watcher implements Observer.Alarm {
                 .toList();
     }
 
-    private synchronized void judge(Reading reading, Expectation during) {
+    private Map<String, Liveness> liveness(
+            Set<String> suspects, Reading reading, Expectation during) {
+        try {
+            Map<String, Liveness> known =
+                    new HashMap<>(observer.cluster().liveness(suspects, reading.lists()));
+            known.values().removeIf(during::excusesDelay);
+            return known;
+        } catch (IOException unknown) {
+            // the next reading asks again, and the gate waits for an answer
+            return Map.of();
+        }
+    }
+
+    /** Records a reading, and returns the instances whose owners must be asked. */
+    private synchronized Set<String> take(Reading reading, Expectation during) {
         long now = observer.ticker().nowMs();
         Verdict earlier = verdict;
         verdict = earlier.after(reading, now, during);
@@ -239,9 +269,13 @@ final class Watcher implements Observer.Alarm {
             lastSample = sample;
             append(sample);
         }
-        List<String> found = verdict.harm();
+        return verdict.suspects();
+    }
+
+    private synchronized void judge(Map<String, Liveness> suspects) {
+        List<String> found = verdict.harm(suspects);
         if (!found.isEmpty()) {
-            harmed(found);
+            harmed(found, replaced.isEmpty() || verdict.implicates(replaced, suspects));
         } else if (!armed) {
             harm = List.of();
         }
@@ -270,7 +304,8 @@ final class Watcher implements Observer.Alarm {
     }
 
     /** While armed, harm is kept until the driver has seen it, even if it has passed by then. */
-    private synchronized void harmed(List<String> found) {
+    private synchronized void harmed(List<String> found, boolean byThisStep) {
+        undoWouldHelp = byThisStep;
         if (harm.isEmpty()) {
             observer.log().accept("  harm: " + found.get(0));
             record(Event.Kind.HARM, String.join("\n", found));

@@ -18,6 +18,7 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Reading.Answer;
 import dev.catamaran.tool.upgrade.watch.Reading.NodeReading;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Servers, their homes and writing clients in virtual time. It notes as a violation whatever would
@@ -124,6 +126,10 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     final Set<Canary> unstored = new HashSet<>();
 
     final SimulatedSwaps swaps = new SimulatedSwaps(this);
+    final SimulatedRestarts restarts = new SimulatedRestarts(this);
+
+    /** What owners say of instances that only some nodes list. */
+    final Map<String, Liveness> owners = new HashMap<>();
 
     private int writes;
     private final Random random;
@@ -137,7 +143,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     private Phase afterFence = Phase.LEGACY;
     private RegistryTable packed = RegistryTable.EMPTY;
     private boolean coldStart;
-    private Runnable watcher = () -> {};
+    private final List<Runnable> repeated = new ArrayList<>();
     private long watchedMs;
 
     SimulatedCluster(long seed, int size) {
@@ -191,25 +197,27 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
 
     @Override
     public Runnable repeat(Duration interval, Runnable task) {
-        watcher = task;
-        return this::endWatcher;
+        repeated.add(task);
+        return () -> repeated.remove(task);
     }
 
     /** As when the driver's process ends. */
     void endWatcher() {
-        watcher = () -> {};
+        repeated.clear();
+        restarts.driverDies();
     }
 
     void advance(long ms) {
         pass(ms);
         if (nowMs - watchedMs >= 2_000) {
             watchedMs = nowMs;
-            watcher.run();
+            List.copyOf(repeated).forEach(Runnable::run);
         }
     }
 
     private void pass(long ms) {
         nowMs += ms;
+        restarts.timePasses();
         if (phase == Phase.FENCED && nowMs >= fenceEndsMs) {
             phase = afterFence;
         }
@@ -314,7 +322,8 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         Machine machine = reach(address);
         Set<String> listed = new HashSet<>(ephemeral);
         listed.removeAll(machine.hidden);
-        Inventory inventory = new Inventory(machine.records, false, listed, Set.of());
+        Inventory inventory =
+                new Inventory(machine.records, false, listed, Set.of(), restarts.registered());
         if (random.nextInt(12) == 0) {
             clientWrites();
         }
@@ -336,6 +345,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     @Override
     public void setChecks(String address, boolean on) throws IOException {
         Machine machine = reach(address);
+        if (machine.checks == on) {
+            return;
+        }
         change(
                 "checks " + on,
                 () -> {
@@ -427,7 +439,10 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
                 "stored checks " + on,
                 () -> {
                     storedChecks = on;
-                    machines.forEach(machine -> machine.checks = on);
+                    forbid(!restarts.holdingPushes.isEmpty(), "held pushes were stored");
+                    machines.stream()
+                            .filter(machine -> !machine.version.matches("2\\.[23]\\..*"))
+                            .forEach(machine -> machine.checks = on);
                 });
     }
 
@@ -490,6 +505,24 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     @Override
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted) {
         return CheckResult.of(findings).and(CheckResult.ofReleases(swaps.releases));
+    }
+
+    @Override
+    public RestartClient restarts() {
+        return restarts;
+    }
+
+    @Override
+    public TrafficControl traffic() {
+        return restarts;
+    }
+
+    @Override
+    public Map<String, Liveness> liveness(Set<String> instances, Map<String, Set<String>> lists) {
+        return instances.stream()
+                .collect(
+                        Collectors.toMap(
+                                one -> one, one -> owners.getOrDefault(one, Liveness.ASSUMED)));
     }
 
     @Override
@@ -608,6 +641,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     }
 
     void stop(Machine machine) {
+        restarts.stops(machine);
         if (answers(machine)) {
             boolean alone = answering().size() < machines.size();
             forbid(alone && !mayStopAll, "a second server was stopped");
@@ -635,13 +669,14 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         machine.repair();
         turnedOffByOperator.remove(machine.address);
         coldStart |= machines.stream().allMatch(one -> one.process == Software.NONE);
+        restarts.offline &= !coldStart;
         clientWrites();
     }
 
     private void requirePausedChecks(Machine changing) {
         for (Machine other : answering()) {
             forbid(
-                    other != changing && other.process == Software.NACOS_1 && other.checks,
+                    other != changing && other.process != Software.CATAMARAN && other.checks,
                     other.address + " expires live instances");
         }
     }
@@ -658,6 +693,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         if (!mayStopAll) {
             requirePausedChecks(machine);
         }
+        if (software == Software.NACOS_2) {
+            machine.version = "2.5.1";
+        }
         forbid(software == Software.NACOS_2 && storedChecks, "2.x expires instances as it starts");
         launch(machine, software);
     }
@@ -667,12 +705,16 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         machine.answersAtMs =
                 machine.hangsAtStart ? Long.MAX_VALUE : nowMs + 2_000 + random.nextInt(40_000);
         machine.hasMemberState |= software == Software.CATAMARAN && !machine.hangsAtStart;
+        restarts.starts(machine);
         lastJoinMs = machine.hangsAtStart ? nowMs : machine.answersAtMs;
     }
 
     void forbid(boolean happened, String what) {
         if (happened) {
-            violations.add(what + ", at " + commands.get(Math.max(0, commands.size() - 1)));
+            violations.add(
+                    what
+                            + ", at "
+                            + commands.stream().reduce("the start", (earlier, later) -> later));
         }
     }
 }

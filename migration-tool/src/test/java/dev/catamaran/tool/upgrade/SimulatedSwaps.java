@@ -34,7 +34,7 @@ final class SimulatedSwaps implements SwapClient {
     String hangingRelease = "";
 
     String releaseWithAnotherKey = "";
-    int rebalances;
+
     final Set<String> reloaded = new HashSet<>();
 
     /** A node's data before it was copied for a later release. */
@@ -56,6 +56,9 @@ final class SimulatedSwaps implements SwapClient {
             machine.version = release;
             machine.process = software(release);
             machine.hasMemberState = true;
+            for (int i = 0; i < 10; i++) {
+                cluster.restarts.connections.put(machine.address + "/" + i, machine.address);
+            }
         }
     }
 
@@ -76,6 +79,8 @@ final class SimulatedSwaps implements SwapClient {
                     homes.put(
                             machine.address,
                             new Home(step.from(), cluster.stopped(machine).records, step.to()));
+            case STOP_SAME -> cluster.stop(machine);
+            case START_SAME -> start(machine, machine.version);
             case RETURN_DERBY -> cluster.stopped(machine);
             case START_NEW -> {
                 cluster.forbid(
@@ -151,21 +156,6 @@ final class SimulatedSwaps implements SwapClient {
                     cluster.forbid(!stores.servesFrom2x(), "the store that serves was dropped");
                     stores = Stores.CLOSED;
                 });
-    }
-
-    @Override
-    public void takeSnapshots(String address) throws IOException {
-        cluster.reach(address).snapshots++;
-    }
-
-    @Override
-    public int connections(String address) {
-        return rebalances > 0 ? 10 : cluster.machine(address) == cluster.leader ? 30 : 0;
-    }
-
-    @Override
-    public void rebalance(String address) {
-        rebalances++;
     }
 
     @Override

@@ -90,12 +90,16 @@ public final class Simulation implements JobStore {
     }
 
     Result upgrade() {
-        return run(false);
+        return run(admission -> admission.upgrade(cluster, accepted));
+    }
+
+    Result restart() {
+        return run(admission -> admission.restart(cluster));
     }
 
     Result rollback() {
         cluster.mayStopAll = true;
-        return run(true);
+        return run(Admission::rollback);
     }
 
     public Observer observer() {
@@ -113,7 +117,8 @@ public final class Simulation implements JobStore {
                             undoesHarm,
                             Optional.empty(),
                             size == 1 ? Way.SINGLE : Way.ROLLING,
-                            List.of());
+                            List.of(),
+                            true);
         }
         return new Observer(file, cluster, cluster, line -> {});
     }
@@ -128,7 +133,11 @@ public final class Simulation implements JobStore {
         return carried;
     }
 
-    private Result run(boolean rollback) {
+    private interface Verb {
+        JobProgress admit(Admission admission) throws StepFailedException, InterruptedException;
+    }
+
+    private Result run(Verb verb) {
         Observer observer = observer();
         JobProgress progress;
         try {
@@ -138,12 +147,12 @@ public final class Simulation implements JobStore {
                             Optional.ofNullable(saved)
                                     .map(it -> new Admission.Unfinished(id(), it)),
                             takeOver);
-            progress = rollback ? admission.rollback() : admission.upgrade(cluster, accepted);
+            progress = verb.admit(admission);
         } catch (StepFailedException | InterruptedException refusal) {
             return new Result(
                     Outcome.REFUSED,
                     String.valueOf(refusal.getMessage()),
-                    JobProgress.of(rollback, List.of(), List.of()));
+                    JobProgress.of(false, List.of(), List.of()));
         }
         if (saved == null || takeOver) {
             jobs++;
@@ -159,7 +168,7 @@ public final class Simulation implements JobStore {
                         accepted,
                         step -> confirms);
         Result result = new Driver(observer, cluster, this, progress, options).run();
-        if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED)
+        if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED, Outcome.RESTARTED)
                 .contains(result.outcome())) {
             saved = null;
         }
@@ -193,6 +202,7 @@ public final class Simulation implements JobStore {
                 .isEqualTo(software == Software.NACOS_2 ? Outcome.UPGRADED : Outcome.ROLLED_BACK);
         assertThat(cluster.violations).as(which).isEmpty();
         assertThat(cluster.canaries).as(which).isEmpty();
+        assertClientsAreServed(which);
         assertThat(cluster.companionRuns).as(which).isFalse();
         for (SimulatedCluster.Machine machine : cluster.machines) {
             assertThat(machine.process).as(which).isEqualTo(software);
@@ -200,6 +210,21 @@ public final class Simulation implements JobStore {
             assertThat(machine.getsTraffic).as(which).isTrue();
             assertThat(machine.records).as(which).isEqualTo(cluster.acknowledged);
         }
+    }
+
+    /** Nothing is held or refused, and the operator's edit outlasts Nacos's delay. */
+    void assertClientsAreServed(String which) {
+        assertThat(cluster.restarts.holdingPushes).as(which).isEmpty();
+        assertThat(cluster.restarts.lackingReports).as(which).isEmpty();
+        assertThat(cluster.restarts.refusingWrites).as(which).isEmpty();
+        assertThat(cluster.machines)
+                .as(which)
+                .allMatch(
+                        one ->
+                                cluster.restarts.access(one.address)
+                                        == TrafficControl.Access.EVERYONE);
+        cluster.advance(61_000);
+        assertThat(cluster.restarts.offline).as("%s: the offline flag", which).isTrue();
     }
 
     @Override

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rolling and the single way, on simulated servers. */
 class SwapTest {
-    private static Simulation cluster(long seed, String release, String... supplied) {
+    static Simulation cluster(long seed, String release, String... supplied) {
         Simulation simulation = new Simulation(seed);
         simulation.cluster.swaps.begin(release, supplied);
         return simulation;
@@ -44,18 +44,20 @@ class SwapTest {
         return simulation;
     }
 
-    private static void assertEnds(
+    static void assertEnds(
             Simulation simulation, Result result, Outcome outcome, String release, String which) {
         SimulatedCluster cluster = simulation.cluster;
         assertThat(result.outcome()).as("%s: %s", which, result.message()).isEqualTo(outcome);
         assertThat(cluster.violations).as(which).isEmpty();
         assertThat(cluster.storedChecks).as(which).isTrue();
+        simulation.assertClientsAreServed(which);
         assertThat(cluster.machines)
                 .as(which)
                 .allSatisfy(
                         machine -> {
                             assertThat(machine.version).isEqualTo(release);
                             assertThat(machine.getsTraffic).isTrue();
+                            assertThat(machine.checks).isTrue();
                             assertThat(machine.records).isEqualTo(cluster.acknowledged);
                         });
     }
@@ -93,7 +95,11 @@ class SwapTest {
                                     .map(Step::to)
                                     .distinct())
                     .containsExactly("2.2.3", "2.3.2", "2.5.1");
-            assertThat(simulation.cluster.swaps.rebalances).isEqualTo(1);
+            assertThat(simulation.cluster.machines)
+                    .allSatisfy(
+                            one ->
+                                    assertThat(simulation.cluster.restarts.connections(one.address))
+                                            .hasSizeBetween(8, 11));
             assertThat(simulation.cluster.swaps.reloaded)
                     .as("servers that reloaded their configs")
                     .hasSize(3 * simulation.cluster.machines.size());

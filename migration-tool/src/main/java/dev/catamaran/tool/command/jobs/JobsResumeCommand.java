@@ -123,7 +123,7 @@ final class JobsResumeCommand implements Callable<Integer> {
         }
         if (job.verb().equals(UpgradeJob.VERB)) {
             return Optional.of(
-                    "job %s goes on by its own verb, which has the options for it: catamaran upgrade [rollback] %s"
+                    "job %s goes on by its own verb, which has the options for it: catamaran upgrade [rollback|restart] %s"
                             .formatted(job.id(), job.arguments().get(UpgradeJob.FILE)));
         }
         if (order.isEmpty()) {

@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
             UpgradeInitCommand.class,
             UpgradeCheckCommand.class,
             UpgradeRollbackCommand.class,
+            UpgradeRestartCommand.class,
             UpgradeSettingsCommand.class,
             UpgradeHomeCommand.class,
             UpgradePortsCommand.class,
@@ -49,6 +50,6 @@ public final class UpgradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return run.drive(spec, false);
+        return run.drive(spec, UpgradeRun.Goal.UPGRADE);
     }
 }

@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
             "for-catamaran     moves the data of Nacos 1.3.1 or 1.3.2 aside",
             "for-nacos2        configures Nacos 2.x and gives it the member's data",
             "back-from-nacos2  gives the data of a stopped Nacos 2.x back",
+            "rebuild-logs      copies the raft logs into new databases, for a later RocksDB",
             "for-release       configures a later Nacos and gives it a copy of the data",
             "set-aside         keeps a container's data, and leaves a copy in its place",
             "put-back          returns the data that set-aside has kept",
@@ -62,6 +63,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                     "for-catamaran",
                     "for-nacos2",
                     "back-from-nacos2",
+                    "rebuild-logs",
                     "for-release",
                     "set-aside",
                     "put-back",
@@ -174,6 +176,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         StoppedHome stopped = StoppedHome.at(home);
         return switch (action) {
             case "for-catamaran" -> stopped.forCatamaran();
+            case "rebuild-logs" -> stopped.rebuildLogs();
             case "for-nacos1" -> stopped.forNacos1();
             default -> stopped.unpack(System.in);
         };

@@ -122,7 +122,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
             paramLabel = "RELEASE",
             description =
                     "For a cluster of 2.x: the archive or image of a release on the way; may be"
-                            + " repeated. upgrade check names those that are needed.")
+                            + " repeated. None is needed.")
     private List<String> via = new ArrayList<>();
 
     @Mixin private ComposeOptions compose;

@@ -146,6 +146,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             lines.add(
                     "Go on:     catamaran upgrade "
                             + (progress.rollback() ? "rollback " : "")
+                            + (progress.restarts() ? "restart " : "")
                             + again
                             + (outcome == Outcome.UNCONFIRMED ? " --yes" : ""));
             if (!progress.rollback()
@@ -166,7 +167,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
                         ending.harm()),
                 lines);
         return switch (outcome) {
-            case UPGRADED, ROLLED_BACK, PAUSED -> ExitCodes.DONE;
+            case UPGRADED, ROLLED_BACK, RESTARTED, PAUSED -> ExitCodes.DONE;
             case UNCONFIRMED -> UNCONFIRMED;
             case REFUSED -> ExitCodes.REFUSED;
             case FAILED, INTERRUPTED, UNDONE -> ExitCodes.FAILED;

@@ -10,6 +10,7 @@ import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.StatusText;
+import dev.catamaran.tool.upgrade.Admission;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -34,8 +36,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The options of upgrade and upgrade rollback, and the run that they describe. */
+/** The options of upgrade, upgrade rollback and upgrade restart, and the run that they describe. */
 final class UpgradeRun {
+
+    /** The verbs that drive a cluster. */
+    enum Goal {
+        UPGRADE,
+        ROLLBACK,
+        RESTART
+    }
 
     private static final String FINALIZE = "After FINALIZED there is no rollback.";
     private static final String THIS_STEP = "This step cannot be taken back.";
@@ -83,16 +92,16 @@ final class UpgradeRun {
 
     @Mixin private JournalOptions journals;
 
-    int drive(CommandSpec verb, boolean rollback) throws IOException, InterruptedException {
+    int drive(CommandSpec verb, Goal goal) throws IOException, InterruptedException {
         try (UpgradeOptions.Session session = common.open(verb)) {
             return JobLauncher.isNeeded(session.file())
-                    ? launch(session, verb, rollback)
-                    : drive(session, verb, rollback);
+                    ? launch(session, verb, goal)
+                    : drive(session, verb, goal);
         }
     }
 
     /** The Job has no terminal, so it pauses before FINALIZED, and the question is asked here. */
-    private int launch(UpgradeOptions.Session session, CommandSpec verb, boolean rollback)
+    private int launch(UpgradeOptions.Session session, CommandSpec verb, Goal goal)
             throws IOException, InterruptedException {
         if (workDir != null || !journals.again().isEmpty()) {
             throw new ParameterException(
@@ -101,13 +110,13 @@ final class UpgradeRun {
                             + " Leave out --work-dir, --journal and --journal-url");
         }
         try {
-            JobLauncher.Result result = common.launch(session, words(rollback));
+            JobLauncher.Result result = common.launch(session, words(goal));
             if (result.exitCode() == UpgradePrinter.UNCONFIRMED
                     && typesYes(session.file().way() == Way.STAGED ? FINALIZE : REMAINING_STEPS)) {
                 yes = true;
                 takeOver = false;
                 acceptMissing = false;
-                result = common.launch(session, words(rollback));
+                result = common.launch(session, words(goal));
             }
             return session.printer().relay(result);
         } catch (StepFailedException refusal) {
@@ -116,10 +125,10 @@ final class UpgradeRun {
     }
 
     /** This run's verb and options, for a Job. */
-    private List<String> words(boolean rollback) {
+    private List<String> words(Goal goal) {
         return Stream.of(
                         "upgrade",
-                        rollback ? "rollback" : "",
+                        goal == Goal.UPGRADE ? "" : goal.name().toLowerCase(Locale.ROOT),
                         dryRun ? "--dry-run" : "",
                         until == null ? "" : "--until=" + until,
                         yes ? "--yes" : "",
@@ -129,7 +138,7 @@ final class UpgradeRun {
                 .toList();
     }
 
-    private int drive(UpgradeOptions.Session session, CommandSpec verb, boolean rollback)
+    private int drive(UpgradeOptions.Session session, CommandSpec verb, Goal goal)
             throws IOException, InterruptedException {
         Path folders = workDir == null ? session.jobs() : workDir;
         UpgradePrinter printer = session.printer();
@@ -145,13 +154,14 @@ final class UpgradeRun {
                             folders,
                             new ToolVersion().getVersion()[0]);
             Optional<Job> unfinished = unfinished(job);
+            Admission admission = job.admission(unfinished, takeOver);
             JobProgress progress =
-                    job.admit(
-                            unfinished,
-                            rollback,
-                            takeOver,
-                            session.platformForCheck(),
-                            common.accepted());
+                    switch (goal) {
+                        case UPGRADE ->
+                                admission.upgrade(session.platformForCheck(), common.accepted());
+                        case ROLLBACK -> admission.rollback();
+                        case RESTART -> admission.restart(session.platformForCheck());
+                    };
             List<Step> steps = steps(progress, verb);
             if (dryRun) {
                 return printer.plan(session.file(), steps);

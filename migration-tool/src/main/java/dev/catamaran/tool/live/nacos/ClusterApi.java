@@ -129,18 +129,33 @@ public record ClusterApi(Transport transport, ServerKind kind) {
 
     /** Has the group's leader, which has this raft address, take a snapshot. */
     public void requestSnapshot(String group, String leader) throws IOException {
-        Map<String, String> order =
-                Map.of("groupId", group, "command", "doSnapshot", "value", leader);
-        String body = JsonMapper.shared().writeValueAsString(order);
-        transport.send(ServerCall.of("POST", "/v1/core/ops/raft").jsonBody(body)).requireOk();
+        raftCommand(group, "doSnapshot", leader);
     }
 
-    /** Has the server with this raft address take a snapshot of each of its groups. */
-    public void requestSnapshots(String server) throws IOException {
+    /** Gives this server of 2.x the report that a peer would send about itself. */
+    public void relayReportOf(ClusterApi peer) throws IOException {
+        JsonNode report =
+                peer.transport
+                        .send(ServerCall.get(peer.kind.isV3() ? SELF_V3 : SELF))
+                        .json()
+                        .path("data");
+        transport
+                .send(ServerCall.of("POST", "/v1/core/cluster/report").jsonBody(report.toString()))
+                .requireOk();
+    }
+
+    /** Asks the group's leader to hand over to this raft address. A refusal has status 200 too. */
+    public void transferLeader(String group, String successor) throws IOException {
+        raftCommand(group, "transferLeader", successor);
+    }
+
+    private void raftCommand(String group, String command, String value) throws IOException {
         String body =
                 JsonMapper.shared()
-                        .writeValueAsString(Map.of("command", "doSnapshot", "value", server));
-        transport.send(ServerCall.of("POST", "/v1/core/ops/raft").jsonBody(body)).requireOk();
+                        .writeValueAsString(
+                                Map.of("groupId", group, "command", command, "value", value));
+        String path = kind.isV3() ? "/v3/admin/core/ops/raft" : "/v1/core/ops/raft";
+        transport.send(ServerCall.of("POST", path).jsonBody(body)).requireOk();
     }
 
     private JsonNode get(String path) throws IOException {

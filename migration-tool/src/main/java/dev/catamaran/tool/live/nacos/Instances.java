@@ -120,6 +120,11 @@ public record Instances(Transport transport, ServerKind kind) {
         send(withFields("PUT", adminPath(), instance, false));
     }
 
+    /** Sets an instance's weight and offline flag as an operator would. */
+    public void edit(InstanceRecord instance) throws IOException {
+        send(withFields("PUT", adminPath(), instance, instance.enabled()));
+    }
+
     /** Asks the server to remove a service, which it refuses unless that is empty. */
     public void removeIfEmpty(ServiceKey service) throws IOException {
         ServerCall call = ServerCall.of("DELETE", Interface.of(kind).service());

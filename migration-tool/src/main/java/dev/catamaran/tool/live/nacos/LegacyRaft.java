@@ -36,6 +36,14 @@ public record LegacyRaft(Transport transport) {
                 : Optional.empty();
     }
 
+    /** Whether a Nacos 1.4 server says that it has changed from this raft to JRaft. */
+    public boolean hasStopped() throws IOException {
+        return transport
+                .send(ServerCall.get("/v1/ns/raft/state"))
+                .text()
+                .contains("old raft protocol already stop");
+    }
+
     /**
      * A service with its persistent instances as they are stored; empty if nothing of it is.
      *

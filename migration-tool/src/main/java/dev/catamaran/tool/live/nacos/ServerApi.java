@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -56,7 +57,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
             List<String> onlyV2) {}
 
     /** A client's gRPC connection, with what the client calls itself. */
-    public record Connection(String ip, String agent) {}
+    public record Connection(String id, String ip, String agent) {}
 
     /** For a server of 1.x or 2.x. */
     public ServerApi(Transport transport) {
@@ -137,8 +138,11 @@ public record ServerApi(Transport transport, ServerKind kind) {
 
     /** From 2.0.4 on, a server tells its counts only when asked so. */
     private OptionalLong count(String field) throws IOException {
-        ServerCall call = ServerCall.get(METRICS).with("onlyStatus", "false");
-        return transport.send(call).jsonIfOk().path(field).longValueOpt();
+        ServerCall call =
+                ServerCall.get(kind.isV3() ? "/v3/admin/ns/ops/metrics" : METRICS)
+                        .with("onlyStatus", "false");
+        JsonNode json = transport.send(call).jsonIfOk();
+        return (kind.isV3() ? json.path("data") : json).path(field).longValueOpt();
     }
 
     public Optional<Upgrade> upgrade() throws IOException {
@@ -179,6 +183,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
                 .map(
                         who ->
                                 new Connection(
+                                        who.path("connectionId").asString(""),
                                         who.path("clientIp").asString(""),
                                         who.path("version").asString("")))
                 .filter(one -> !one.agent().startsWith("Nacos-Server"))
@@ -199,14 +204,17 @@ public record ServerApi(Transport transport, ServerKind kind) {
                 .requireOk();
     }
 
-    /** Asks the busiest servers of the cluster to send gRPC clients to the idlest. */
-    public void rebalance() throws IOException {
+    /** Asks a gRPC client to reconnect, to this server if that is in its own server list. */
+    public void moveClient(String connection, String server) throws IOException {
+        ServerCall call =
+                kind.isV3()
+                        ? ServerCall.of("POST", "/v3/admin/core/loader/reloadClient")
+                        : ServerCall.get("/v2/core/loader/reloadClient");
+        // Nacos splits the address at every colon, which breaks an IPv6 one
         transport
                 .send(
-                        kind.isV3()
-                                ? ServerCall.of("POST", "/v3/admin/core/loader/smartReloadCluster")
-                                        .inQuery("loaderFactor", "0.1")
-                                : ServerCall.get("/v2/core/loader/smartReloadCluster"))
+                        call.inQuery("connectionId", connection)
+                                .inQuery("redirectAddress", server.startsWith("[") ? "" : server))
                 .requireOk();
     }
 
@@ -234,6 +242,51 @@ public record ServerApi(Transport transport, ServerKind kind) {
             }
         }
         return switches;
+    }
+
+    /** Whether a Nacos server shows default switches in place of its own, as 2.1 can. */
+    public boolean hidesSwitches() throws IOException {
+        return "false".equals(switches().get("doubleWriteEnabled"))
+                && state().version().startsWith("2.1.");
+    }
+
+    /** The request that turns pushes on or off, in this server's memory only. */
+    public ServerCall pushSwitch(boolean on) {
+        return switchCall("pushEnabled", on).inQuery("debug", "true");
+    }
+
+    /** The URL prefixes that a server of 1.x or 2.x refuses, each with its HTTP status. */
+    public Map<String, Integer> limitedUrls() throws IOException {
+        Map<String, Integer> limits = new TreeMap<>();
+        get(SWITCHES)
+                .json()
+                .path("limitedUrlMap")
+                .forEachEntry((prefix, status) -> limits.put(prefix, status.asInt(0)));
+        return limits;
+    }
+
+    /** The request that replaces {@link #limitedUrls}, in this server's memory only. */
+    public static ServerCall urlLimits(Map<String, Integer> limits) {
+        // Nacos ignores an empty value
+        StringJoiner value = new StringJoiner(",").setEmptyValue("/none:503");
+        limits.forEach((prefix, status) -> value.add(prefix + ":" + status));
+        return asPeer(
+                ServerCall.of("PUT", SWITCHES)
+                        .inQuery("entry", "limitedUrlMap")
+                        .inQuery("value", value.toString())
+                        .inQuery("debug", "true"));
+    }
+
+    /**
+     * The URL prefix of registrations, edits and deregistrations, but not of heartbeats or lists.
+     */
+    public static String instanceWritePrefix(String contextPath) {
+        return contextPath + "/v1/ns/instance?";
+    }
+
+    /** A starting server refuses naming calls unless they carry a server's user agent. */
+    public static ServerCall asPeer(ServerCall call) {
+        return call.header("User-Agent", "Nacos-Server");
     }
 
     /** Whether it checks the health of instances, and lets them expire. Fails on a bad answer. */

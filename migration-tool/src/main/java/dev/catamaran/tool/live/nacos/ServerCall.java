@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.ServerAddress;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -143,6 +144,25 @@ public final class ServerCall {
             request.setEntity(new UrlEncodedFormEntity(form, StandardCharsets.UTF_8));
         }
         return request;
+    }
+
+    /**
+     * The text of a request without a body, for a program that has only a socket. Holds the token.
+     */
+    public String onTheWire(ServerAddress server, String token) throws IOException {
+        try {
+            HttpUriRequestBase request = request(server, token);
+            StringBuilder text =
+                    new StringBuilder(method + " " + request.getPath() + " HTTP/1.0\r\n");
+            request.headerIterator()
+                    .forEachRemaining(
+                            header ->
+                                    text.append(
+                                            header.getName() + ": " + header.getValue() + "\r\n"));
+            return text + "Content-Length: 0\r\n\r\n";
+        } catch (URISyntaxException e) {
+            throw new IOException("not an address: " + server, e);
+        }
     }
 
     /** What was called, for messages; parameters may hold secrets and stay out. */

@@ -3,10 +3,13 @@ package dev.catamaran.tool.live.reading;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.Detection;
 import dev.catamaran.tool.live.nacos.Interface;
@@ -21,9 +24,11 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.model.config.Namespace;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** A live server's records: read whole, and written one by one. */
 public final class LiveRegistry implements AutoCloseable {
@@ -69,7 +74,28 @@ public final class LiveRegistry implements AutoCloseable {
      * @throws IOException if any of it cannot be read: half a table is none
      */
     public RegistryTable read(Progress progress) throws IOException {
-        LiveReading reading = survey(progress).result(false);
+        return whole(survey(progress));
+    }
+
+    /** The same, and hands over the ephemeral instances, also disabled and unhealthy ones. */
+    public RegistryTable readWithEphemeral(Consumer<InstanceRecord> ephemeral) throws IOException {
+        RegistryScan records = survey(Progress.SILENT);
+        List<InstanceRecord> instances =
+                records.hasEphemeralInstances()
+                        ? records.instances()
+                        : Parallel.map(
+                                        serviceKeys(),
+                                        parallel,
+                                        new Catalog(server::call, kind)::read)
+                                .stream()
+                                .flatMap(service -> service.instances().stream())
+                                .toList();
+        instances.stream().filter(InstanceRecord::ephemeral).forEach(ephemeral);
+        return whole(records);
+    }
+
+    private static RegistryTable whole(RegistryScan scan) throws IOException {
+        LiveReading reading = scan.result(false);
         if (!reading.missing().isEmpty()) {
             throw new IOException("a record cannot be read: " + reading.missing().get(0));
         }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.live.reading;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Parallel;
@@ -160,6 +161,18 @@ final class RegistryScan {
             }
         }
         return addresses;
+    }
+
+    /** The instances of both kinds that the reader has shown. */
+    List<InstanceRecord> instances() {
+        return entries.values().stream()
+                .flatMap(entry -> entry.instances().values().stream())
+                .toList();
+    }
+
+    /** Whether {@link #instances} has the ephemeral ones, which only the catalog shows. */
+    boolean hasEphemeralInstances() {
+        return reader instanceof CatalogReader;
     }
 
     /**

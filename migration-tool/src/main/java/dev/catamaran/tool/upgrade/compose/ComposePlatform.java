@@ -11,6 +11,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
@@ -25,12 +26,14 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -166,6 +169,11 @@ public final class ComposePlatform implements Platform {
                 .and(CheckResult.ofReleases(images.map(ReleaseImages::versions).orElse(List.of())));
     }
 
+    @Override
+    public TrafficControl traffic() {
+        return new PacketFilter(file, new ContainerNetworks(file, compose.project(), workspace));
+    }
+
     private boolean isStaged() {
         return file.way() == Way.STAGED;
     }
@@ -193,7 +201,9 @@ public final class ComposePlatform implements Platform {
             throws StepFailedException, InterruptedException {
         try {
             Action action = new Action(name, address, workspace.service(address));
-            if (name.isOfSwap()) {
+            if (step.kind() == Step.Kind.RESTART) {
+                action.restart();
+            } else if (name.isOfSwap()) {
                 action.swap(step, releases());
             } else {
                 action.run();
@@ -293,6 +303,7 @@ public final class ComposePlatform implements Platform {
                     }
                 }
                 case START_CATAMARAN -> start(Stage.CATAMARAN);
+                case PREPARE_NACOS2 -> onHome("rebuild-logs");
                 case START_NACOS2 -> start(Stage.NACOS2);
                 case PACK_RECORDS -> onHome("pack");
                 case UNPACK_RECORDS -> onHome("unpack");
@@ -307,6 +318,38 @@ public final class ComposePlatform implements Platform {
                 }
                 default -> throw new IllegalArgumentException(name + " is no command of Compose");
             }
+        }
+
+        /** Uses the files that made the container. Compose makes a new one if they have changed. */
+        void restart() throws IOException, StepFailedException, InterruptedException {
+            Container container = existing();
+            List<String> project =
+                    new ArrayList<>(
+                            List.of(
+                                    "docker",
+                                    "compose",
+                                    "--project-name=" + compose.project(),
+                                    "--project-directory="
+                                            + container.label("project.working_dir")));
+            for (String source : container.label("project.config_files").split(",", -1)) {
+                project.add("--file=" + source);
+            }
+            for (String variables : container.label("project.environment_file").split(",", -1)) {
+                if (!variables.isEmpty()) {
+                    project.add("--env-file=" + variables);
+                }
+            }
+            if (name == CommandName.START_SAME) {
+                up(project, service);
+                return;
+            }
+            String image = Docker.imageOf(project, service);
+            if (!Docker.imageId(image).equals(Optional.of(container.imageId()))) {
+                throw new IOException(
+                        "%s names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
+                                .formatted(container.label("project.config_files"), image));
+            }
+            stop(NACOS1_STOP_SECONDS);
         }
 
         void swap(Step step, ReleaseImages images)

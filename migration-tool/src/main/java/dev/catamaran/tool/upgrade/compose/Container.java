@@ -51,6 +51,11 @@ record Container(JsonNode json) {
                 && !label("oneoff").equals("True");
     }
 
+    /** The id of its first process on the engine's machine; 0 unless it runs. */
+    String pid() {
+        return Long.toString(json.at("/State/Pid").asLong(0));
+    }
+
     boolean isRunning() {
         return json.at("/State/Status").asString("").equals("running");
     }

@@ -137,6 +137,16 @@ final class Docker {
         return ComposeModel.parse(ask(join(command, "config", "--format=json")));
     }
 
+    /** The image that this {@code docker compose} command would give a service. */
+    static String imageOf(List<String> project, String service)
+            throws IOException, InterruptedException {
+        return json(ask(join(project, "config", "--format=json", service)))
+                .path("services")
+                .path(service)
+                .path("image")
+                .asString("");
+    }
+
     /** The parser's message could quote a secret. */
     static JsonNode json(String text) throws IOException {
         try {

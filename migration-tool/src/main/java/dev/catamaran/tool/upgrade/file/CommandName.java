@@ -31,6 +31,8 @@ public enum CommandName {
     STOP_NEW(Target.NODE, Need.OPTIONAL),
     RETURN_DERBY(Target.NODE, Need.OPTIONAL),
     START_OLD(Target.NODE, Need.OPTIONAL),
+    STOP_SAME(Target.NODE, Need.OPTIONAL),
+    START_SAME(Target.NODE, Need.OPTIONAL),
     HAND_BACK(Target.FIRST_NODE, Need.OPTIONAL),
     BEFORE_NODE(Target.NODE, Need.OPTIONAL),
     AFTER_NODE(Target.NODE, Need.OPTIONAL);
@@ -61,7 +63,7 @@ public enum CommandName {
         return this == BEFORE_NODE || this == AFTER_NODE;
     }
 
-    /** Whether it swaps one Nacos release for another, which only built-in platforms can do. */
+    /** Whether it replaces Nacos with Nacos, which only built-in platforms can do. */
     public boolean isOfSwap() {
         return compareTo(STOP_OLD) >= 0 && compareTo(HAND_BACK) <= 0;
     }

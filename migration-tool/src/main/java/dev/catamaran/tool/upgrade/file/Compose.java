@@ -87,6 +87,7 @@ public record Compose(
                     PREPARE_CATAMARAN,
                     START_CATAMARAN,
                     STOP_CATAMARAN,
+                    PREPARE_NACOS2,
                     START_NACOS2,
                     STOP_NACOS2,
                     PACK_RECORDS,

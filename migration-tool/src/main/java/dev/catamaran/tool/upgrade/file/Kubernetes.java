@@ -88,8 +88,8 @@ public record Kubernetes(
     @Override
     public boolean has(CommandName name, boolean withCompanion) {
         return switch (name) {
-            // the pod is prepared when its server stops, and Nacos 2.x needs nothing of a member
-            case CHECK_NODE, BACKUP_HOME, PREPARE_NACOS2, PREPARE_RETURN -> false;
+            // the pod is prepared when its server stops, and its data stays where it is
+            case CHECK_NODE, BACKUP_HOME, PREPARE_RETURN -> false;
             default -> true;
         };
     }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
  * @param undoesHarm whether a harmful step is taken back without being asked
  * @param deployment empty for the platform {@code commands}, the only one with more than hooks
  * @param via for the rolling way, the archives or images of the releases before the target
+ * @param packetFilter whether the driver may keep clients away from a server by a packet filter
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -26,7 +27,8 @@ public record UpgradeFile(
         boolean undoesHarm,
         Optional<Deployment> deployment,
         Way way,
-        List<String> via) {
+        List<String> via,
+        boolean packetFilter) {
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
     static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{([a-z][a-z0-9_-]*)}");
@@ -82,7 +84,8 @@ public record UpgradeFile(
                 false,
                 Optional.empty(),
                 Way.STAGED,
-                List.of());
+                List.of(),
+                false);
     }
 
     /** Whether the servers serve configuration, which the driver then probes too. */
@@ -92,6 +95,10 @@ public record UpgradeFile(
 
     /** Whether the platform has this command. */
     public boolean has(CommandName name) {
+        if (deployment.isPresent()
+                && (name == CommandName.STOP_SAME || name == CommandName.START_SAME)) {
+            return true;
+        }
         if (name.isOfSwap()) {
             // only a StatefulSet is under the driver's control until the job ends
             return way != Way.STAGED

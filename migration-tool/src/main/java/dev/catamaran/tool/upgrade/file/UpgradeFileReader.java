@@ -41,6 +41,7 @@ public final class UpgradeFileReader {
                     "timeouts",
                     "allow-missing",
                     "on-harm",
+                    "packet-filter",
                     "platform",
                     "commands",
                     "hooks",
@@ -142,7 +143,26 @@ public final class UpgradeFileReader {
                 choice(keys.get("on-harm"), "stop", "undo").equals("undo"),
                 deployment,
                 way,
-                via(keys.get("via"), deployment));
+                via(keys.get("via"), deployment),
+                packetFilter(keys.get("packet-filter"), deployment));
+    }
+
+    private static boolean packetFilter(@Nullable YamlValue value, Optional<Deployment> deployment)
+            throws InvalidFileException {
+        if (value == null) {
+            return false;
+        }
+        boolean on =
+                switch (value.text().toLowerCase(Locale.ROOT)) {
+                    case "true", "yes", "on" -> true;
+                    case "false", "no", "off" -> false;
+                    default -> throw value.wrong("write true or false.");
+                };
+        if (on && deployment.filter(one -> !(one instanceof Kubernetes)).isEmpty()) {
+            throw value.wrong(
+                    "only the platforms hosts and compose have a packet filter. Remove this key.");
+        }
+        return on;
     }
 
     private static Way way(Map<String, YamlValue> keys) throws InvalidFileException {

@@ -39,13 +39,14 @@ public enum Way {
         String keys = "way: " + key() + "\n";
         if (this == ROLLING) {
             keys +=
-                    "# The releases to pass on the way; catamaran upgrade check names those that"
-                            + " lack.\n"
+                    "# Releases to pass on the way. None is needed, and each costs a restart of"
+                            + " every server.\n"
                             + "via: "
                             + JsonMapper.shared().writeValueAsString(via)
                             + "\n";
         }
-        return staged.replaceFirst("(?m)^#.*\ncompanion: .*\n", Matcher.quoteReplacement(keys))
+        return (this == SINGLE ? staged.replaceFirst("(?m)^packet-filter: .*\n", "") : staged)
+                .replaceFirst("(?m)^#.*\ncompanion: .*\n", Matcher.quoteReplacement(keys))
                 .replaceFirst("(?m)^soak: .*\n", "");
     }
 }

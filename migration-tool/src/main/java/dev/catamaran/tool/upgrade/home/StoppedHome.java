@@ -306,4 +306,11 @@ public final class StoppedHome {
         }
         DurableFiles.sync(folder);
     }
+
+    /** The part of {@link #forNacos2} that a container needs, whose data stays where it is. */
+    public String rebuildLogs() throws IOException {
+        RaftLogs.rebuildInPlace(layout.data());
+        return "Rebuilt %d raft logs. The old ones are beside them, as log-before-N."
+                .formatted(RaftLogs.in(layout.data()).size());
+    }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -119,7 +120,7 @@ record HostsCheck(
                                         node.host(), facts, node.hasCompanion(), heapMb)));
         log.accept("  checking the ports between the nodes");
         findings.addAll(PortsCheck.run(reached, cluster));
-        if (target.filter(release -> release.startsWith("3.")).isPresent()) {
+        if (target.map(NacosReleases::version).filter(NacosReleases::isNacos3).isPresent()) {
             reached.forEach(
                     (node, facts) ->
                             HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));

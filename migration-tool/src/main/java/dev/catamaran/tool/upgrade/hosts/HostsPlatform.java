@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -14,6 +15,7 @@ import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +35,14 @@ public final class HostsPlatform implements Platform {
     /** The name by which {@code node.sh} knows the server that a command starts. */
     private static final Map<CommandName, String> SERVERS =
             Map.of(
-                    CommandName.START_CATAMARAN, "catamaran",
-                    CommandName.START_COMPANION, "catamaran-companion",
-                    CommandName.START_NACOS2, "nacos2");
+                    CommandName.START_CATAMARAN,
+                    "catamaran",
+                    CommandName.START_COMPANION,
+                    "catamaran-companion",
+                    CommandName.START_NACOS2,
+                    "nacos2",
+                    CommandName.START_SAME,
+                    "restarted");
 
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
 
@@ -62,9 +69,17 @@ public final class HostsPlatform implements Platform {
         this.log = log;
     }
 
+    private Ssh ssh() {
+        return new Ssh(hosts.sshConfig().map(processes.directory()::resolve));
+    }
+
     private RemoteHost at(String address) {
-        Ssh ssh = new Ssh(hosts.sshConfig().map(processes.directory()::resolve));
-        return new RemoteHost(ssh, file, hosts.at(address).orElseThrow());
+        return new RemoteHost(ssh(), file, hosts.at(address).orElseThrow());
+    }
+
+    @Override
+    public TrafficControl traffic() {
+        return new PacketFilter(file, new HostNetworks(ssh(), hosts));
     }
 
     @Override

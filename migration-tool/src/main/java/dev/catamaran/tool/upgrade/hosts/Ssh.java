@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -46,28 +47,34 @@ record Ssh(Optional<Path> config) {
     Call call(String destination, Map<String, String> variables, List<String> action) {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(variables)
-                .forEach((name, value) -> text.append(name + "=" + quoted(value) + "\n"));
+                .forEach((name, value) -> text.append(name + "=" + Bash.quoted(value) + "\n"));
         text.append(
-                action.stream().map(Ssh::quoted).collect(Collectors.joining(" ", "set -- ", "\n")));
+                action.stream()
+                        .map(Bash::quoted)
+                        .collect(Collectors.joining(" ", "set -- ", "\n")));
         byte[] script = (text + resource("node.sh")).getBytes(UTF_8);
+        // dd reads no byte beyond the script
+        return new Call(
+                command(
+                        destination,
+                        "bash -c 'eval \"$(dd bs=1 count=%d 2>/dev/null)\"' catamaran-%s"
+                                .formatted(script.length, action.get(0))),
+                script);
+    }
+
+    Bash shell(String destination) {
+        return Bash.of(command(destination, "bash -s"));
+    }
+
+    private List<String> command(String destination, String remote) {
         List<String> command = new ArrayList<>(List.of("ssh", "-T"));
         config.ifPresent(file -> command.addAll(List.of("-F", file.toString())));
         for (String option :
                 List.of("BatchMode=yes", "ConnectTimeout=10", "ServerAliveInterval=10")) {
             command.addAll(List.of("-o", option));
         }
-        // dd reads no byte beyond the script
-        command.addAll(
-                List.of(
-                        "--",
-                        destination,
-                        "bash -c 'eval \"$(dd bs=1 count=%d 2>/dev/null)\"' catamaran-%s"
-                                .formatted(script.length, action.get(0))));
-        return new Call(command, script);
-    }
-
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+        command.addAll(List.of("--", destination, remote));
+        return command;
     }
 
     static String resource(String name) {

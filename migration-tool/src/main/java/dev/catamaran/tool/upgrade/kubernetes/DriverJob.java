@@ -57,8 +57,8 @@ record DriverJob(PodTemplates templates) {
         ObjectNode role = Kind.ROLE.named(name());
         ArrayNode rules = role.putArray("rules");
         allow(rules, Kind.STATEFUL_SET, "", "get patch", List.of(names.statefulSet()));
-        allow(rules, Kind.POD, "", "get delete", pods);
-        allow(rules, Kind.POD, "", "create patch", helpers);
+        allow(rules, Kind.POD, "", "get patch delete", pods);
+        allow(rules, Kind.POD, "", "create", helpers);
         allow(rules, Kind.POD, "/exec", "get create", pods);
         allow(rules, Kind.POD, "/log", "get", pods);
         allow(rules, Kind.POD, "", "get", List.of(names.companionPod()));

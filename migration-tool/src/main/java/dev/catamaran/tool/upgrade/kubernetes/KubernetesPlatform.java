@@ -7,6 +7,7 @@ import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -115,6 +116,16 @@ public final class KubernetesPlatform implements Platform {
         return client;
     }
 
+    @Override
+    public TrafficControl traffic() {
+        return new ServiceEndpoints(this::api, target, file.addresses());
+    }
+
+    private PodRestart restart() throws IOException {
+        return new PodRestart(
+                api(), new Waiter(api(), file.times().start()), target, file.addresses());
+    }
+
     private PodSwap swap(Parts with) throws IOException, InterruptedException {
         if (swap == null) {
             List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
@@ -195,6 +206,8 @@ public final class KubernetesPlatform implements Platform {
             switch (name) {
                 case STOP_OLD, PREPARE_NEW, START_NEW, STOP_NEW, RETURN_DERBY, START_OLD ->
                         swap(parts()).run(name, address, step, file.way(), processes.carriedFile());
+                case STOP_SAME -> restart().stop(Kubernetes.pod(address));
+                case START_SAME -> restart().awaitStart(Kubernetes.pod(address));
                 case HAND_BACK -> handBack(parts(), swap(parts()));
                 case START_COMPANION -> parts().helpers().startCompanion(parts().settings());
                 case STOP_COMPANION -> finish(parts());
@@ -251,6 +264,16 @@ public final class KubernetesPlatform implements Platform {
             }
             case START_CATAMARAN -> pods.start(pod, ChosenServer.CATAMARAN);
             case START_NACOS1 -> pods.start(pod, ChosenServer.NACOS1);
+            case PREPARE_NACOS2 -> {
+                // without a claim Nacos 2.x starts empty
+                if (with.workload().keepsData()
+                        && with.set()
+                                .waiter()
+                                .forPod(pod, one -> !one.isDeleted())
+                                .isTransitional()) {
+                    changeHome(with, pod, "rebuild-logs", Optional.empty());
+                }
+            }
             case START_NACOS2 -> pods.startNacos2(pod);
             case PACK_RECORDS -> {
                 pods.stopped(pod, false);
@@ -326,6 +349,8 @@ public final class KubernetesPlatform implements Platform {
             throws IOException, InterruptedException {
         with.set().release(template.map(PodTemplates.WithSecret::template), with.pods().all());
         with.pods().signalPeerFinders("CONT");
+        // a killed run may have left a pod out of the Services
+        traffic().restrict(file.addresses().get(0), TrafficControl.Access.EVERYONE);
         if (template.isPresent()) {
             Map<String, String> files =
                     FinalFiles.of(

@@ -43,7 +43,7 @@ final class PodControl {
             "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ':%04X 02 '; true";
 
     /** Sends a signal to the processes of a program. It needs no more than BusyBox has. */
-    private static final String SIGNAL =
+    static final String SIGNAL =
             """
             for proc in /proc/[0-9]*; do
               case $(readlink "$proc/exe") in */%s) kill -s %s "${proc##*/}" ;; esac

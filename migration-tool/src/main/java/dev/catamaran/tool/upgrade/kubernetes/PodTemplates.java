@@ -6,6 +6,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
@@ -130,7 +131,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     /** The template of a release that follows another Nacos directly. */
     WithSecret release(ContainerSettings settings, String image, String release) {
         WithSecret next = nacos(settings, image, names().settingsOf(target.nacos2Image()));
-        if (!release.startsWith("3.")) {
+        if (!NacosReleases.isNacos3(NacosReleases.version(release))) {
             return next;
         }
         for (String probe : PROBES) {

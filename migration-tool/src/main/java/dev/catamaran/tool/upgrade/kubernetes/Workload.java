@@ -73,6 +73,7 @@ record Workload(JsonNode statefulSet, String container) {
     boolean hasLabels(JsonNode labels) {
         JsonNode own = template().at("/metadata/labels");
         return labels.properties().stream()
+                .filter(label -> !label.getKey().equals(ServiceEndpoints.LABEL))
                 .allMatch(label -> label.getValue().equals(own.path(label.getKey())));
     }
 

@@ -46,9 +46,7 @@ record FingerprintReader(
         Map<String, String> switches = new ServerApi(server::once, kind).switches();
         // Nacos 2.1 without its 1.x store shows the defaults, whatever the switches are;
         // a member gives the same version, but shows them
-        if (!isMember
-                && "false".equals(switches.get("doubleWriteEnabled"))
-                && new ServerApi(anonymous::probe).state().version().startsWith("2.1.")) {
+        if (!isMember && new ServerApi(server::once, kind).hidesSwitches()) {
             switches.clear();
         }
         switches.keySet().retainAll(SWITCHES);

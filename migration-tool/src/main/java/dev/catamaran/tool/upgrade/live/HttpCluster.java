@@ -11,21 +11,23 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.SwapClient;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A running cluster, reached over HTTP. Used by one thread, and {@link #observe} by another. */
@@ -49,7 +51,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private final String contextPath;
     private final Credentials credentials;
     private final String adminToken;
-    private final Map<String, NodeReader> nodes = new HashMap<>();
+    private final Map<String, NodeReader> nodes = new ConcurrentHashMap<>();
     private final Set<String> namespaces = new HashSet<>();
     private final ClusterSampler sampler = new ClusterSampler(this::connect);
 
@@ -137,17 +139,41 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public boolean checksAreOn(String address) throws IOException {
-        return at(address, node -> node.api().checksHealth());
+        return at(address, node -> switches(node).checksHealth());
     }
 
     @Override
     public void setChecks(String address, boolean on) throws IOException {
-        if (checksAreOn(address) != on) {
-            run(address, node -> node.api().setHealthChecks(on));
-            if (checksAreOn(address) != on) {
-                throw new IOException(address + " did not take the switch check=" + on);
-            }
-        }
+        run(
+                address,
+                node -> {
+                    ServerApi api = switches(node);
+                    boolean hidden = !node.isMember() && api.hidesSwitches();
+                    if (hidden || api.checksHealth() != on) {
+                        api.setHealthChecks(on);
+                    }
+                    if (!hidden && api.checksHealth() != on) {
+                        throw new IOException("it did not take the switch check=" + on);
+                    }
+                });
+    }
+
+    /** Nacos 1.x must pause its checks while it still refuses all callers but its peers. */
+    private static ServerApi switches(NodeReader node) throws IOException {
+        return node.read().runs(Software.NACOS_1) ? new ServerApi(node::askAsPeer) : node.api();
+    }
+
+    @Override
+    public Map<String, Liveness> liveness(Set<String> instances, Map<String, Set<String>> lists)
+            throws IOException {
+        return instances.isEmpty()
+                ? Map.of()
+                : new LivenessReader(this::reader, lists).read(instances);
+    }
+
+    @Override
+    public RestartClient restarts() {
+        return new HttpRestartClient(this::reader, contextPath, credentials);
     }
 
     @Override

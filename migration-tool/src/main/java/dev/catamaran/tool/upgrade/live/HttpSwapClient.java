@@ -17,7 +17,6 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.StoreApi;
 import dev.catamaran.tool.live.reading.LiveRegistry;
-import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.schema.DefaultNamespaceSync;
 import dev.catamaran.tool.upgrade.Canary;
@@ -115,24 +114,6 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
         for (ClusterRecord cluster : changes.clusters()) {
             writer.put(cluster);
         }
-    }
-
-    @Override
-    public void takeSnapshots(String address) throws IOException {
-        Member member = Member.parse(address).orElseThrow();
-        nodes.apply(address)
-                .cluster()
-                .requestSnapshots(member.host() + ":" + (member.port() - Member.RAFT_OFFSET));
-    }
-
-    @Override
-    public int connections(String address) throws IOException {
-        return api(address).connections().size();
-    }
-
-    @Override
-    public void rebalance(String address) throws IOException {
-        api(address).rebalance();
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.live.Progress;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerKind;
@@ -14,6 +13,7 @@ import dev.catamaran.tool.migrate.ParameterCheck;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,9 +37,10 @@ final class InventoryReader {
             LiveServer server, Set<String> namespaces, Consumer<List<ServiceKey>> listed)
             throws IOException {
         LiveRegistry registry = LiveRegistry.connect(server, namespaces, PARALLEL);
+        List<InstanceRecord> registered = new ArrayList<>();
         RegistryTable records =
                 RegistryTable.of(
-                        registry.read(Progress.SILENT).entries().values().stream()
+                        registry.readWithEphemeral(registered::add).entries().values().stream()
                                 .filter(entry -> !isCanary(entry.key()))
                                 .toList());
         List<ServiceKey> services =
@@ -53,8 +54,13 @@ final class InventoryReader {
             ParameterCheck.refusal(key.service(), key.cluster(), key.ip(), instance.metadata())
                     .ifPresent(why -> overLimits.add(key.toString()));
         }
+        registered.removeIf(instance -> isCanary(instance.service()));
         return new Inventory(
-                records, registry.kind().hidesEmptyClusters(), ephemeral(instances), overLimits);
+                records,
+                registry.kind().hidesEmptyClusters(),
+                ephemeral(instances),
+                overLimits,
+                registered);
     }
 
     private static boolean isCanary(ServiceKey service) {

@@ -255,6 +255,11 @@ record NodeReader(
         return server.once(call).requireOk();
     }
 
+    /** Asks a Nacos 1.x server that may still be starting. */
+    ServerReply askAsPeer(ServerCall call) throws IOException {
+        return server.once(ServerApi.asPeer(call));
+    }
+
     void close() {
         anonymous.close();
         server.close();

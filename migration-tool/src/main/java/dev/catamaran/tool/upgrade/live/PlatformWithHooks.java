@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -51,5 +52,10 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     @Override
     public List<String> leftBehind(boolean upgraded) {
         return platform.leftBehind(upgraded);
+    }
+
+    @Override
+    public TrafficControl traffic() {
+        return platform.traffic();
     }
 }

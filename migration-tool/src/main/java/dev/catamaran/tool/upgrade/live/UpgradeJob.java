@@ -95,21 +95,12 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
      */
     public JobProgress admit(Optional<Job> unfinished, boolean rollback, boolean takeOver)
             throws IOException, StepFailedException, InterruptedException {
-        return admit(unfinished, rollback, takeOver, (name, address) -> {}, Set.of());
+        Admission admission = admission(unfinished, takeOver);
+        return rollback ? admission.rollback() : admission.upgrade((name, address) -> {}, Set.of());
     }
 
-    /**
-     * The same, and a new upgrade begins with the platform's check. No server is changed.
-     *
-     * @param accepted the settings whose loss the operator accepts
-     */
-    public JobProgress admit(
-            Optional<Job> unfinished,
-            boolean rollback,
-            boolean takeOver,
-            Platform platform,
-            Set<String> accepted)
-            throws IOException, StepFailedException, InterruptedException {
+    /** What decides where a run begins. It changes no server. */
+    public Admission admission(Optional<Job> unfinished, boolean takeOver) throws IOException {
         Optional<Admission.Unfinished> known = Optional.empty();
         if (unfinished.isPresent()) {
             String id = unfinished.get().id();
@@ -118,8 +109,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                             .map(progress -> new Admission.Unfinished(id, progress));
         }
         observer.log().accept("checking the cluster");
-        Admission admission = new Admission(observer, known, takeOver);
-        return rollback ? admission.rollback() : admission.upgrade(platform, accepted);
+        return new Admission(observer, known, takeOver);
     }
 
     /**
@@ -161,7 +151,9 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                         observer.file().addresses(),
                         result,
                         store.timeline(),
-                        platform.leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
+                        progress.restarts()
+                                ? List.of()
+                                : platform.leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
         return new Ending(id, result, write(report, folder), report.harm());
     }
 
@@ -209,7 +201,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
     private void finish(Claim claim, Driver.Result result) {
         JobState state =
                 switch (result.outcome()) {
-                    case UPGRADED, ROLLED_BACK -> JobState.DONE;
+                    case UPGRADED, ROLLED_BACK, RESTARTED -> JobState.DONE;
                     case PAUSED, UNCONFIRMED, INTERRUPTED -> JobState.QUEUED;
                     case REFUSED -> JobState.REFUSED;
                     case FAILED, UNDONE -> JobState.FAILED;

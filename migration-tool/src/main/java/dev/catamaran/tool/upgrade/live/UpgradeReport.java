@@ -63,6 +63,8 @@ public record UpgradeReport(
                     target.isEmpty()
                             ? "Rolled back: every node runs Nacos 1.x."
                             : "Rolled back: every node runs the earlier release again.";
+            case RESTARTED ->
+                    "Restarted: every server has started anew, and every gate was passed.";
             case PAUSED -> "Paused before " + next + ".";
             case UNCONFIRMED ->
                     target.isEmpty()
@@ -97,7 +99,7 @@ public record UpgradeReport(
                                         event.kind() == Event.Kind.HARM
                                                 || event.kind() == Event.Kind.UNDO);
         return switch (result.outcome()) {
-            case UPGRADED -> harmless ? "good" : "open";
+            case UPGRADED, RESTARTED -> harmless ? "good" : "open";
             case FAILED, REFUSED -> "bad";
             case ROLLED_BACK, UNDONE, PAUSED, UNCONFIRMED, INTERRUPTED -> "open";
         };

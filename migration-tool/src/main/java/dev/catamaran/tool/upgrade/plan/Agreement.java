@@ -3,13 +3,16 @@ package dev.catamaran.tool.upgrade.plan;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Diff;
 import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.VisibleRecords;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,11 +27,17 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
 
     public static final Agreement UNREAD = new Agreement(Optional.empty());
 
-    /** The state after one more reading of all nodes. */
-    public Agreement after(SortedMap<String, Inventory> reading, Baseline before) {
+    /**
+     * The state after one more reading of all nodes.
+     *
+     * @param live the ephemeral instances that all nodes must list if any does
+     */
+    public Agreement after(SortedMap<String, Inventory> reading, Set<String> live) {
         SortedMap<String, String> differing = new TreeMap<>();
         String first = reading.firstKey();
         Inventory reference = reading.values().iterator().next();
+        Map<InstanceKey, Edits.Routing> routing = new HashMap<>();
+        reference.registered().forEach(one -> routing.put(one.key(), Edits.Routing.of(one)));
         for (Map.Entry<String, Inventory> node : reading.tailMap(first + "\0").entrySet()) {
             Inventory other = node.getValue();
             boolean hidden = reference.hidesEmptyClusters() || other.hidesEmptyClusters();
@@ -38,7 +47,21 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
                         node.getKey() + " " + difference.service() + " " + difference.record(),
                         describe(difference, first, node.getKey()));
             }
-            for (String instance : before.ephemeral()) {
+            for (InstanceRecord instance : other.registered()) {
+                Edits.Routing expected = routing.get(instance.key());
+                if (expected != null && !expected.equals(Edits.Routing.of(instance))) {
+                    differing.put(
+                            node.getKey() + " edit " + instance.key(),
+                            "%s is %s at %s, but %s at %s"
+                                    .formatted(
+                                            instance.key(),
+                                            expected,
+                                            first,
+                                            Edits.Routing.of(instance),
+                                            node.getKey()));
+                }
+            }
+            for (String instance : live) {
                 boolean there = other.ephemeral().contains(instance);
                 if (there != reference.ephemeral().contains(instance)) {
                     differing.put(
@@ -83,12 +106,9 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
 
     /** Each server creates and removes empty services without settings by itself. */
     private static boolean isBlank(ServiceEntry entry) {
-        ServiceRecord service = entry.service();
         return entry.instances().isEmpty()
                 && entry.clusters().isEmpty()
-                && service.metadata().isEmpty()
-                && service.protectThreshold() == 0
-                && service.selector().equals(ServiceRecord.ofDefaults(entry.key()).selector());
+                && !Edits.hasSettings(entry.service());
     }
 
     /** A difference in words. Values stay out, since a health checker may hold a password. */

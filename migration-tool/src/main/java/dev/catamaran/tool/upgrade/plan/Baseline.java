@@ -7,19 +7,27 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
 /** The instances that every node showed before a step. */
-public record Baseline(Set<String> ephemeral, Set<String> persistent) {
+public record Baseline(Set<String> ephemeral, Set<String> persistent, Edits edits) {
 
-    public static final Baseline EMPTY = new Baseline(Set.of(), Set.of());
+    public static final Baseline EMPTY = new Baseline(Set.of(), Set.of(), Edits.NONE);
 
     private static final int NAMED = 5;
 
+    /** Jobs of earlier versions have no edits. */
+    public Baseline {
+        edits = Objects.requireNonNullElse(edits, Edits.NONE);
+    }
+
     public static Baseline of(Collection<Inventory> nodes) {
         return new Baseline(
-                common(nodes, Inventory::ephemeral), common(nodes, Inventory::persistent));
+                common(nodes, Inventory::ephemeral),
+                common(nodes, Inventory::persistent),
+                Edits.of(nodes));
     }
 
     private static Set<String> common(
@@ -45,7 +53,7 @@ public record Baseline(Set<String> ephemeral, Set<String> persistent) {
             missingEphemeral.removeAll(node.ephemeral());
             missingPersistent.removeAll(node.persistent());
         }
-        return new Baseline(missingEphemeral, missingPersistent);
+        return new Baseline(missingEphemeral, missingPersistent, Edits.NONE);
     }
 
     /**

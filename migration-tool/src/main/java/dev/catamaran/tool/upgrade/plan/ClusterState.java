@@ -2,9 +2,11 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.release.NacosReleases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -60,6 +62,57 @@ public record ClusterState(List<NodeState> nodes) {
                 .min(
                         Comparator.comparing((String one) -> node(one).problems().isEmpty())
                                 .thenComparingLong(this::leaderships));
+    }
+
+    /**
+     * The other nodes with a 2.x store, members and earlier releases first. The first is the one to
+     * lead raft groups and to store switches, since every later release understands what it writes.
+     */
+    public List<String> oldestFirstBesides(String address) {
+        return nodes.stream()
+                .filter(node -> node.runsNacos2OrLater() || node.runs(Software.CATAMARAN))
+                .filter(node -> !node.address().equals(address))
+                .sorted(
+                        Comparator.comparing((NodeState node) -> node.release().isPresent())
+                                .thenComparingInt(
+                                        node ->
+                                                node.release()
+                                                        .map(
+                                                                own ->
+                                                                        where(
+                                                                                        other ->
+                                                                                                other
+                                                                                                        .runsBefore(
+                                                                                                                own
+                                                                                                                        .text()))
+                                                                                .size())
+                                                        .orElse(0))
+                                .thenComparingLong(node -> -leaderships(node.address())))
+                .map(NodeState::address)
+                .toList();
+    }
+
+    /**
+     * The server that should take over this one's raft groups; empty if they must not be handed
+     * over. For up to 10 s after a transfer, every server still forwards writes to the former
+     * leader. A stopped one fails them plainly, whereas some releases take a running one's refusal
+     * for success.
+     */
+    public Optional<String> nextLeaderAfter(String address) {
+        boolean safe =
+                node(address).runsNacos2OrLater()
+                        && oldestRelease()
+                                .filter(NacosReleases::acknowledgesRefusedWrites)
+                                .isEmpty();
+        return oldestFirstBesides(address).stream().findFirst().filter(successor -> safe);
+    }
+
+    /** The raft groups that this server leads, in its own view. */
+    public List<String> groupsLedBy(String address) {
+        return node(address).leaders().entrySet().stream()
+                .filter(group -> group.getValue().equals(address))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private long leaderships(String address) {

@@ -52,6 +52,10 @@ public record NodeState(
         return software == wanted;
     }
 
+    public boolean runsNacos2OrLater() {
+        return runs(Software.NACOS_2) || runs(Software.NACOS_3);
+    }
+
     /** Its release, if it is a Nacos server that told one. */
     public Optional<MemberVersion> release() {
         return MemberVersion.parse(version).filter(parsed -> !runs(Software.CATAMARAN));

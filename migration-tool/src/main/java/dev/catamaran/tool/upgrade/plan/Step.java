@@ -5,6 +5,7 @@ import static dev.catamaran.tool.upgrade.plan.Software.NACOS_1;
 import static dev.catamaran.tool.upgrade.plan.Software.NACOS_2;
 import static dev.catamaran.tool.upgrade.plan.Software.NACOS_3;
 
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +66,8 @@ public record Step(Kind kind, int number, String from, String to) {
         ROLL_BACK("roll back: put Nacos %1$s back on one node"),
         RETURN(
                 "roll back: start the old server on its home, with what %2$s has stored; persistent"
-                        + " writes of the last seconds stay behind");
+                        + " writes of the last seconds stay behind"),
+        RESTART("restart a server, the leader last");
 
         private final String title;
 
@@ -112,10 +114,25 @@ public record Step(Kind kind, int number, String from, String to) {
         return kind == Kind.DOUBLE_WRITE || kind == Kind.LAST_ROLL || kind == Kind.RETURN;
     }
 
+    /** Whether it stops a server or moves clients, or follows such a step within Nacos's delay. */
+    public boolean endangersEdits() {
+        return commands().contains(CommandName.BEFORE_NODE)
+                || Set.of(Kind.RESTORE, Kind.REBALANCE, Kind.STOP_COMPANION, Kind.COMPARE)
+                        .contains(kind);
+    }
+
+    /** Whether its earlier release is of 2.x, and its later one of 3.x. */
+    public boolean crossesTo3x() {
+        return !from.isEmpty()
+                && NacosReleases.renamesDefaultNamespace(
+                        NacosReleases.version(from), NacosReleases.version(to));
+    }
+
     /** What may run on the nodes when the step has ended. */
     public Set<Software> allowed() {
         return switch (kind) {
-            case DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK -> Set.of(NACOS_2, NACOS_3);
+            case DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK, RESTART ->
+                    Set.of(NACOS_2, NACOS_3);
             case REPLACE, RETURN -> Set.of(NACOS_1, NACOS_2);
             case CATAMARAN, NACOS1 -> Set.of(NACOS_1, CATAMARAN);
             case MIRRORING, JRAFT, SOAK, FINALIZED, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
@@ -184,7 +201,8 @@ public record Step(Kind kind, int number, String from, String to) {
                     REBALANCE,
                     REPLACE,
                     ROLL_BACK,
-                    RETURN ->
+                    RETURN,
+                    RESTART ->
                     true;
         };
     }
@@ -214,7 +232,7 @@ public record Step(Kind kind, int number, String from, String to) {
                             CommandName.UNPACK_RECORDS,
                             CommandName.PREPARE_NACOS1,
                             CommandName.START_NACOS1);
-            case ROLL, LAST_ROLL, REPLACE, ROLL_BACK, RETURN ->
+            case ROLL, LAST_ROLL, REPLACE, ROLL_BACK, RETURN, RESTART ->
                     List.of(CommandName.BEFORE_NODE, CommandName.AFTER_NODE);
             case MIRRORING,
                     JRAFT,

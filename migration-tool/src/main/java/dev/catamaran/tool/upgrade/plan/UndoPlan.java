@@ -33,7 +33,7 @@ public final class UndoPlan {
                     "the new server may have acknowledged writes that the old home lacks. catamaran"
                             + " upgrade rollback returns to it");
         }
-        if (step.kind() == Step.Kind.LAST_ROLL && served && step.to().startsWith("3.")) {
+        if (step.kind() == Step.Kind.LAST_ROLL && served && step.crossesTo3x()) {
             return Optional.of(
                     "once every server has run Nacos 3.x, they demand an identity that 2.x does not"
                             + " show");
@@ -50,7 +50,9 @@ public final class UndoPlan {
     public static Optional<String> whyNoReturn(
             Step step, ClusterState cluster, UpgradeFile file, boolean answered) {
         if (step.kind() == Step.Kind.NACOS2) {
-            return file.has(CommandName.PREPARE_NACOS2) && !file.has(CommandName.PREPARE_RETURN)
+            return file.deployment().isEmpty()
+                            && file.has(CommandName.PREPARE_NACOS2)
+                            && !file.has(CommandName.PREPARE_RETURN)
                     ? Optional.of("The member cannot return without the command prepare-return")
                     : Optional.empty();
         }

@@ -8,12 +8,22 @@ import java.util.Optional;
  *
  * @param replaced the node that may be down, until it has been ready once
  * @param writeGap how long persistent writes are planned to wait
+ * @param pushesHeld whether the nodes' lists are frozen, each at a slightly different moment
  */
-public record Expectation(Optional<String> replaced, Duration writeGap) {
+public record Expectation(Optional<String> replaced, Duration writeGap, boolean pushesHeld) {
 
     public static final Expectation CALM = new Expectation(Optional.empty(), Duration.ZERO);
 
+    public Expectation(Optional<String> replaced, Duration writeGap) {
+        this(replaced, writeGap, false);
+    }
+
     boolean excuses(String address) {
         return replaced.equals(Optional.of(address));
+    }
+
+    /** Nacos 2.x can replicate late while a peer is down, and only that peer's return cures it. */
+    public boolean excusesDelay(Liveness instance) {
+        return replaced.isPresent() && !instance.owner().isEmpty();
     }
 }

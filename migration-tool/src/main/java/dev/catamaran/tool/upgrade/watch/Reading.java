@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the nodes showed to a client at about one moment. */
 public record Reading(List<NodeReading> nodes) {
@@ -54,6 +55,12 @@ public record Reading(List<NodeReading> nodes) {
 
     List<NodeReading> listing() {
         return nodes.stream().filter(node -> node.answer() == Answer.LISTED).toList();
+    }
+
+    /** The instances of each node that lists any. */
+    public Map<String, Set<String>> lists() {
+        return listing().stream()
+                .collect(Collectors.toMap(NodeReading::address, NodeReading::instances));
     }
 
     /** Whether any node lists instances. */

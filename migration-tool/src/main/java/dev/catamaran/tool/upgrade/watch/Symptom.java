@@ -43,7 +43,8 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
     }
 
     static List<Symptom> of(Reading reading, Expectation expected) {
-        List<Symptom> symptoms = new ArrayList<>(missingInstances(reading));
+        List<Symptom> symptoms =
+                new ArrayList<>(expected.pushesHeld() ? List.of() : missingInstances(reading));
         for (NodeReading node : reading.nodes()) {
             String at = node.address();
             if (node.answer() == Answer.FORBIDDEN) {
@@ -86,6 +87,18 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
             lacking.forEach(node -> symptoms.add(new Symptom(kind, node.address(), instance, "")));
         }
         return symptoms;
+    }
+
+    /** Whether this server may be the cause. Writes and logins are forwarded, so any server may. */
+    boolean implicates(String server, Liveness instance) {
+        return node.equals(server)
+                || switch (kind) {
+                    case MISSING_INSTANCE, DISPUTED_INSTANCE ->
+                            instance.owner().isEmpty() || instance.owner().equals(server);
+                    case SEEN_DOWN -> subject.equals(server);
+                    case FAILED_WRITE, FAILED_LIST, REFUSED_LOGIN -> true;
+                    case NO_ANSWER -> false;
+                };
     }
 
     /** An instance keeps its identity while the number of nodes that lack it changes. */

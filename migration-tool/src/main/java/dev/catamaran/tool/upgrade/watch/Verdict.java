@@ -4,11 +4,14 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The symptoms of the readings so far, and which of them have lasted long enough to be harm. */
 public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
@@ -51,10 +54,48 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
         return new Verdict(nowMs, next);
     }
 
-    /** The harm in the latest reading, the oldest first; empty if there is none. */
-    public List<String> harm() {
-        List<Episode> overdue =
-                present().stream().filter(one -> one.length().compareTo(one.limit()) >= 0).toList();
+    private List<Episode> overdue() {
+        return present().stream().filter(one -> one.length().compareTo(one.limit()) >= 0).toList();
+    }
+
+    /** The instances that a node has lacked for so long that their owners must be asked. */
+    public Set<String> suspects() {
+        return overdue().stream()
+                .map(Episode::symptom)
+                .filter(symptom -> symptom.kind().isOfInstance())
+                .map(Symptom::subject)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the server at this node may have caused any of the harm. */
+    public boolean implicates(String node, Map<String, Liveness> suspects) {
+        return harmful(suspects).stream()
+                .map(Episode::symptom)
+                .anyMatch(
+                        symptom ->
+                                symptom.implicates(
+                                        node,
+                                        suspects.getOrDefault(
+                                                symptom.subject(), Liveness.ASSUMED)));
+    }
+
+    /**
+     * The harm in the latest reading, the oldest first; empty if there is none.
+     *
+     * @param suspects what is known of {@link #suspects}; one that is left out is no harm yet
+     */
+    public List<String> harm(Map<String, Liveness> suspects) {
+        return describe(harmful(suspects));
+    }
+
+    private List<Episode> harmful(Map<String, Liveness> suspects) {
+        List<Episode> overdue = new ArrayList<>(overdue());
+        overdue.removeIf(
+                one ->
+                        one.symptom().kind().isOfInstance()
+                                && !suspects.getOrDefault(
+                                                one.symptom().subject(), Liveness.NOT_IN_SERVICE)
+                                        .inService());
         boolean fewDisputed =
                 overdue.stream()
                                 .filter(Verdict::isDisputed)
@@ -62,7 +103,7 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
                                 .distinct()
                                 .count()
                         < DISPUTED_INSTANCES_THAT_HARM;
-        return describe(overdue.stream().filter(one -> !(fewDisputed && isDisputed(one))).toList());
+        return overdue.stream().filter(one -> !(fewDisputed && isDisputed(one))).toList();
     }
 
     private static boolean isDisputed(Episode episode) {

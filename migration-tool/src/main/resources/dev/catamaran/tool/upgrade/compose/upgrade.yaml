@@ -19,6 +19,7 @@ companion: "nacos-companion:%d"
 
 context-path: %s
 on-harm: undo      # or stop
+packet-filter: true  # keeps clients away from a server while it is replaced
 soak: 10m          # in JRAFT, before FINALIZED
 settle: 30s        # after each replacement
 timeouts:

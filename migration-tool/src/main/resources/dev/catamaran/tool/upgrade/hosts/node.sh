@@ -64,7 +64,7 @@ old_server() {
 
 pids_of() {
     case $1 in
-    nacos1) java_pids "-Dnacos.home=$home" ;;
+    nacos1 | restarted) java_pids "-Dnacos.home=$home" ;;
     nacos2) java_pids "-Dnacos.home=$nacos2" ;;
     nacos-*) java_pids "-Dnacos.home=$(home_of "$1")" ;;
     catamaran) java_pids dev.catamaran.server.boot.CatamaranServer "$home" ;;
@@ -101,6 +101,27 @@ unit_of() {
     else
         echo none
     fi
+}
+
+# Asks systemd, because the login may be unable to read the unit's file.
+has_unit() {
+    local state
+    state=$(systemctl show -p LoadState "$1") || fail "systemd does not tell whether the unit $1 exists"
+    [ "$state" != LoadState=not-found ]
+}
+
+# Whether the driver wrote this unit. Earlier versions left its mode to root's umask.
+is_own_unit() {
+    local text file=/etc/systemd/system/$1.service
+    [ -e "$file" ] || return 1
+    text=$(cat "$file" 2>/dev/null || as_root cat "$file") || fail "$file cannot be read"
+    [[ $text = *"$MARK"* ]]
+}
+
+# disable UNIT OPTION...: so that a reboot does not bring its server back.
+disable() {
+    as_root systemctl disable --quiet "$@"
+    [ "$(as_root systemctl is-enabled "$1")" != enabled ] || fail "the unit $1 is still enabled"
 }
 
 java_major() {
@@ -159,8 +180,7 @@ facts() {
     for pid in $(pids_of nacos1); do describe_process "$pid"; done
     for name in catamaran catamaran-companion nacos2 "${@/#/nacos-}"; do
         [ -z "$(pids_of $name)" ] || echo "runs-$name=1"
-        if [ "$unit" != none ] && systemctl cat "$name$suffix" >/dev/null 2>&1 &&
-            ! grep -qsF "$MARK" "/etc/systemd/system/$name$suffix.service"; then
+        if [ "$unit" != none ] && has_unit "$name$suffix" && ! is_own_unit "$name$suffix"; then
             echo "foreign-unit=$name$suffix"
         fi
     done
@@ -188,14 +208,19 @@ facts() {
     if as_user test -e "$nacos2/.catamaran-stamp.new"; then echo nacos2-unfinished=1; fi
 }
 
+# save_process PID FOLDER: what start_saved needs.
+save_process() {
+    as_user bash -c 'umask 077; mkdir -p "$1" && cd "$1" &&
+        cat "/proc/$0/cmdline" >cmdline && cat "/proc/$0/environ" >environ &&
+        readlink "/proc/$0/cwd" >cwd' "$@"
+}
+
 # Saves the running server's real settings, and how to start it again.
 settings() {
     local pid
     pid=$(pids_of nacos1 | head -n 1)
     if [ -n "$pid" ]; then
-        as_user bash -c 'umask 077; mkdir -p "$1" && cd "$1" &&
-            cat "/proc/$0/cmdline" >cmdline && cat "/proc/$0/environ" >environ &&
-            readlink "/proc/$0/cwd" >cwd' "$pid" "$dir/nacos1"
+        save_process "$pid" "$dir/nacos1"
         # a member answers on every interface only if Nacos did
         sockets 0A | awk '{ print ($1 ~ /^0+:/ ? "all" : "address"); exit }' | as_user tee "$dir/listen" >/dev/null
     fi
@@ -209,11 +234,15 @@ schema_version() {
 
 # --- installing
 
-# unpack FOLDER STAMP TAR-OPTION...: the stamp is written last, and marks a whole copy.
-unpack() {
+make_dir() {
     make_folder "$dir"
     as_user touch "$dir/.catamaran-dir"
     as_user chmod 700 "$dir"
+}
+
+# unpack FOLDER STAMP TAR-OPTION...: the stamp is written last, and marks a whole copy.
+unpack() {
+    make_dir
     make_folder "$1"
     as_user bash -euc 'cd "$0"; : >.catamaran-stamp.new
         find . -mindepth 1 -maxdepth 1 ! -name .catamaran-stamp.new -exec rm -rf {} +
@@ -299,11 +328,12 @@ LimitNOFILE=65536
 [Install]
 WantedBy=multi-user.target
 UNIT
+    as_root chmod 644 "/etc/systemd/system/$name$suffix.service"
 }
 
 stop() {
-    if grep -qsF "$MARK" "/etc/systemd/system/$1$suffix.service"; then
-        as_root systemctl disable --quiet --no-reload "$1$suffix"
+    if is_own_unit "$1$suffix"; then
+        disable "$1$suffix" --no-reload
         as_root systemctl stop "$1$suffix"
     fi
     end_processes $(pids_of "$1")
@@ -314,14 +344,13 @@ stop() {
 stop_nacos() {
     local pids pid own=$2 deadline=$((SECONDS + 60))
     pids=$(pids_of "$1")
-    if [ "$unit" = none ] || ! systemctl cat "$own" >/dev/null 2>&1; then
+    if [ "$unit" = none ] || ! has_unit "$own"; then
         own=''
         for pid in $pids; do as_user kill "$pid" || true; done
     else
-        # disabled too, so that a reboot does not bring this release back
-        if systemctl is-enabled --quiet "$own"; then
+        if [ "$1" != restarted ] && as_root systemctl is-enabled --quiet "$own"; then
             [ "$1" != nacos1 ] || as_user touch "$dir/nacos1/was-enabled"
-            as_root systemctl disable --quiet "$own"
+            disable "$own"
         fi
         as_root systemctl stop --no-block "$own"
     fi
@@ -352,31 +381,84 @@ prepare_new() {
     catamaran upgrade home for-release "$old" --nacos "$(home_of "$2")" --address "$address"
 }
 
-# Without a unit, the saved command line is the only record of the options that it was given.
 start_nacos1() {
+    if [ "$unit" != none ] && as_user test -e "$dir/nacos1/was-enabled"; then
+        as_root systemctl enable --quiet "$unit"
+    fi
+    start_saved nacos1
+}
+
+# Without a unit, the saved command line is the only record of the options that a server was given.
+start_saved() {
     if [ "$unit" != none ]; then
-        if as_user test -e "$dir/nacos1/was-enabled"; then as_root systemctl enable --quiet "$unit"; fi
         as_root systemctl start "$unit"
-    elif [ -z "$(pids_of nacos1)" ]; then
+    elif [ -z "$(pids_of "$1")" ]; then
         as_user env -i setsid /bin/bash -euc 'arguments=() dotted=()
             while IFS= read -rd "" one; do arguments+=("$one"); done <"$0/cmdline"
             cd "$(<"$0/cwd")" || cd /
             while IFS= read -rd "" one; do export "$one" 2>/dev/null || dotted+=("$one"); done <"$0/environ"
             nohup env ${dotted[@]+"${dotted[@]}"} "${arguments[@]}" </dev/null >>"$1/logs/start.out" 2>&1 &' \
-            "$dir/nacos1" "$home" </dev/null
+            "$dir/$1" "$home" </dev/null
     fi
 }
 
+# A restart concerns whichever Nacos runs: the file's old one, or its target after an upgrade.
+# This sets home and unit to those of the server that stop_same found.
+choose_restarted() {
+    local server
+    server=$(as_user cat "$dir/restarted/server") || fail "no Nacos runs in $home or $nacos2"
+    case $server in
+    nacos1) ;;
+    nacos2 | nacos-[0-9]*) home=$nacos2 && { [ "$unit" = none ] || unit=$server$suffix; } ;;
+    *) fail "$dir/restarted/server is damaged" ;;
+    esac
+}
+
+# stop_same RELEASE
+stop_same() {
+    local server pid
+    for server in nacos1 nacos2 "nacos-$1"; do
+        pid=$(pids_of "$server" | head -n 1)
+        [ -n "$pid" ] || continue
+        case $server/$(unit_of "$pid") in
+        "nacos1/$unit" | "$server/$server$suffix") ;;
+        */none) [ "$unit" = none ] || continue ;;
+        *) continue ;;
+        esac
+        make_dir
+        save_process "$pid" "$dir/restarted"
+        echo "$server" | as_user tee "$dir/restarted/server" >/dev/null
+        pid=found
+        break
+    done
+    [ "$pid" = found ] || [ -z "$(sockets 0A)" ] ||
+        fail "the running Nacos has another home or unit than the file says. Write a new file with catamaran upgrade init"
+    choose_restarted
+    stop_nacos restarted "$unit"
+}
+
+start_same() {
+    local pid
+    choose_restarted
+    start_saved restarted
+    # startup.sh may return before its child has become Java
+    for _ in {1..25}; do pid=$(pids_of restarted); [ -z "$pid" ] || break; sleep 0.2; done
+    echo "${pid:-0}" | as_user tee "$dir/restarted.pid" >/dev/null
+}
+
 server_log() {
+    local nacos own=$1$suffix
+    nacos=$(home_of "$1")
+    if [ "$1" = restarted ]; then choose_restarted && nacos=$home own=$unit; fi
     {
-        if [[ $1 = nacos* ]]; then
-            as_user tail -qn 400 "$(home_of "$1")"/logs/{nacos.log,start.out,startup.log} |
+        if [[ $1 != catamaran* ]]; then
+            as_user tail -qn 400 "$nacos"/logs/{nacos.log,start.out,startup.log} |
                 grep -E '^Caused by|ERROR' | awk '!seen[$0]++' | tail -n 8 || true
         fi
         if [ "$unit" = none ]; then
             as_user tail -n 12 "$dir/logs/$1.out"
         else
-            as_root journalctl --no-pager -o cat -n 12 -u "$1$suffix"
+            as_root journalctl --no-pager -o cat -n 12 -u "$own"
         fi
     } 2>/dev/null | cut -c1-500 | sed -E 's/((password|secret|token)[[:alnum:]._-]*=)[^ &]+/\1***/Ig' || true
 }
@@ -450,5 +532,7 @@ start-new) start_server "nacos-$2" ;;
 stop-new) stop_server "nacos-$2" ;;
 return-derby) catamaran upgrade home return-derby "$home" --nacos "$nacos2" ;;
 start-old) start_server "$(old_server "$1")" ;;
+stop-same) stop_same "$1" ;;
+start-same) start_same ;;
 *) fail "there is no action $action" ;;
 esac

@@ -17,6 +17,7 @@ companion: "@COMPANION@"
 
 context-path: @CONTEXT@
 on-harm: undo      # or stop
+packet-filter: true  # keeps clients away from a server while it is replaced
 soak: 10m          # in JRAFT, before FINALIZED
 settle: 30s        # after each replacement
 timeouts:

@@ -18,8 +18,8 @@ if [ ! -f "$run/exit" ]; then
     fi
     in_background catamaran "$@" >"$run/out"
     code=$?
-    # a killed driver is resumed by the next pod
-    [ $code -lt 128 ] || exit $code
+    # a killed driver is resumed by the next pod, once its watchdog has kept operators' edits
+    [ $code -lt 128 ] || { in_background sleep 20; exit $code; }
     echo $code >"$run/exit"
 fi
 echo "catamaran-exit-code $(cat "$run/exit")"

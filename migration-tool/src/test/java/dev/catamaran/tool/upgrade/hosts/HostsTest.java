@@ -91,6 +91,21 @@ class HostsTest {
     }
 
     @Test
+    void onlyAFileThatAsksForThePacketFilterGetsIt() throws Exception {
+        assertThat(UpgradeFileReader.parse("u", text(HEALTHY)).packetFilter()).isFalse();
+        assertThat(
+                        UpgradeFileReader.parse("u", text(HEALTHY) + "packet-filter: Off")
+                                .packetFilter())
+                .isFalse();
+        assertThat(
+                        UpgradeFileReader.parse("u", text(HEALTHY) + "packet-filter: true")
+                                .packetFilter())
+                .isTrue();
+        assertThatThrownBy(() -> first(text(HEALTHY) + "packet-filter: nft"))
+                .hasMessageContaining("write true or false");
+    }
+
+    @Test
     void withoutJavaAndRightsAllGoesIntoTheUsersHome() throws Exception {
         Host host = first(text(HEALTHY + "java-17=\njava-21=\nbeside-home=\n"));
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
@@ -31,7 +32,10 @@ class VerdictTest {
         Verdict verdict = Verdict.HEALTHY;
         for (int second = 0; second < 120; second += 2) {
             verdict = verdict.after(new Reading(nodes.apply(second)), second * 1000L, expected);
-            if (!verdict.harm().isEmpty()) {
+            if (!verdict.harm(
+                            verdict.suspects().stream()
+                                    .collect(Collectors.toMap(one -> one, one -> Liveness.ASSUMED)))
+                    .isEmpty()) {
                 return second;
             }
         }

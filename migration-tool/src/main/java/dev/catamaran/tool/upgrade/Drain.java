@@ -1,0 +1,252 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.upgrade.plan.ClientMove;
+import dev.catamaran.tool.upgrade.plan.Edits;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Moves gRPC clients between servers without consumers noticing. Nacos drops a client's instances
+ * with its connection, and the client needs some seconds to register them again. So pushes are held
+ * from {@link #begin} to {@link #finish}, which also keeps the edits of those instances.
+ */
+final class Drain {
+
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
+    private static final Duration MOVE_LIMIT = Duration.ofSeconds(8);
+
+    /** A Java client registers again within 3 s, and its server replicates that 1 s later. */
+    private static final Duration REGISTRATION = Duration.ofSeconds(5);
+
+    /** A member keeps a moved connection's instances for 15 s. */
+    private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(15);
+
+    /** For slower clients. It is short because applications that have ended never return. */
+    private static final Duration RETURN_LIMIT = Duration.ofSeconds(4);
+
+    private final Observer observer;
+    private final Watcher watcher;
+    private final PushHold hold;
+    private final boolean mayLoseEdits;
+
+    // what begin has found, for finish
+    private final Set<String> moved = new HashSet<>();
+    private final Map<String, Long> instanceCounts = new TreeMap<>();
+    private List<InstanceRecord> instances = List.of();
+    private Runnable stopWatchdog = () -> {};
+    private long heldSinceMs;
+
+    Drain(Observer observer, Watcher watcher, PushHold hold, boolean mayLoseEdits) {
+        this.observer = observer;
+        this.watcher = watcher;
+        this.hold = hold;
+        this.mayLoseEdits = mayLoseEdits;
+    }
+
+    private RestartClient client() {
+        return observer.cluster().restarts();
+    }
+
+    private List<String> nacosServers() {
+        return observer.state().where(NodeState::runsNacos2OrLater);
+    }
+
+    /** The connections of clients at each server that takes gRPC. */
+    Map<String, List<String>> connections() throws StepFailedException, InterruptedException {
+        Map<String, List<String>> connections = new TreeMap<>();
+        for (String server : observer.state().oldestFirstBesides("")) {
+            connections.put(
+                    server,
+                    observer.retry(
+                            "the connections of " + server,
+                            CALL_LIMIT,
+                            () -> client().connections(server)));
+        }
+        return connections;
+    }
+
+    /**
+     * Holds pushes, and moves clients until the plan asks for no more or the time is up.
+     *
+     * @param plan chooses the moves from each server's connections
+     * @return whether no move is left; some SDKs ignore the request
+     */
+    boolean begin(Function<Map<String, List<String>>, List<ClientMove>> plan)
+            throws IOException, StepFailedException, InterruptedException {
+        List<String> servers = nacosServers();
+        // members alone need no help, and your own commands give no means to hold pushes safely
+        List<ClientMove> first =
+                servers.isEmpty() || hold.traffic().equals(TrafficControl.NONE)
+                        ? List.of()
+                        : plan.apply(connections());
+        if (first.isEmpty()) {
+            return true;
+        }
+        instances = observer.inventory(first.get(0).to()).registered();
+        guardEdits(servers);
+        heldSinceMs = observer.ticker().nowMs();
+        if (!hold.begin(servers)) {
+            observer.log()
+                    .accept(
+                            "  warning: pushes are not held, because a node cannot run the timer"
+                                + " that would resume them. Consumers may miss instances for some"
+                                + " seconds");
+        } else {
+            watcher.expectHeldPushes(true);
+            observer.log()
+                    .accept("  holding pushes while %d gRPC clients move".formatted(first.size()));
+        }
+        for (String server : servers) {
+            instanceCounts.put(
+                    server,
+                    observer.retry(
+                            "the metrics of " + server,
+                            CALL_LIMIT,
+                            () -> client().instanceCount(server)));
+        }
+        return observer.poll("clients to move", MOVE_LIMIT, () -> move(plan)).isEmpty();
+    }
+
+    private List<String> move(Function<Map<String, List<String>>, List<ClientMove>> plan)
+            throws IOException, StepFailedException, InterruptedException {
+        extendHold();
+        List<ClientMove> moves = plan.apply(connections());
+        // each connection is asked once; behind a load balancer its client may return with a new
+        // one
+        List<ClientMove> unasked =
+                moves.stream().filter(one -> !moved.contains(one.connection())).toList();
+        client().move(unasked);
+        unasked.forEach(one -> moved.add(one.connection()));
+        return moves.isEmpty() ? List.of() : List.of(moves.size() + " are left");
+    }
+
+    private void guardEdits(List<String> servers) throws StepFailedException, InterruptedException {
+        awaitForEdits(
+                () -> {
+                    stopWatchdog = client().guardEdits(servers);
+                    return List.of();
+                });
+    }
+
+    private void awaitForEdits(Observer.Check call)
+            throws StepFailedException, InterruptedException {
+        List<String> problems =
+                observer.poll("the servers to keep operators' edits", CALL_LIMIT, call);
+        if (!problems.isEmpty() && !mayLoseEdits) {
+            throw new StepFailedException.UndoWouldNotHelp(
+                    "Nacos deletes the weights and offline flags of instances whose clients move, and the driver cannot prevent that: %s. Let the driver reach each server's gRPC port, or add --accept %s"
+                            .formatted(problems.get(0), Edits.CHANGED));
+        }
+    }
+
+    private void extendHold() throws StepFailedException, InterruptedException {
+        if (observer.ticker().nowMs() - heldSinceMs > TrafficControl.TIMEOUT.toMillis() / 2) {
+            heldSinceMs = observer.ticker().nowMs();
+            hold.extend();
+        }
+    }
+
+    /** Waits for the moved clients, and ends the hold, also one that a killed run has left. */
+    void finish() throws IOException, StepFailedException, InterruptedException {
+        if (instanceCounts.isEmpty() && hold.servers().isEmpty()) {
+            stopWatchdog.run();
+            return;
+        }
+        List<String> servers = nacosServers();
+        try {
+            if (!servers.isEmpty()) {
+                awaitClients(servers);
+                keepEdits(servers);
+            }
+        } catch (StepFailedException.UndoWouldNotHelp failed) {
+            release();
+            throw failed;
+        }
+        release();
+        List<InstanceKey> edited =
+                instances.stream().filter(Edits::isEdited).map(InstanceRecord::key).toList();
+        if (!edited.isEmpty() && !servers.isEmpty()) {
+            // the lists follow within a second; a kept edit would apply to the next user of its
+            // address
+            observer.pause(Duration.ofSeconds(1));
+            awaitForEdits(
+                    () -> {
+                        client().expireEditsOfEnded(servers.get(0), edited);
+                        return List.of();
+                    });
+        }
+    }
+
+    private void awaitClients(List<String> servers)
+            throws StepFailedException, InterruptedException {
+        observer.pause(REGISTRATION);
+        observer.poll(
+                "the old connections to be removed",
+                REMOVAL_LIMIT,
+                () -> {
+                    extendHold();
+                    Set<String> closed = new HashSet<>(moved);
+                    connections().values().forEach(open -> open.forEach(closed::remove));
+                    for (String server : servers) {
+                        if (client().remembers(server, closed)) {
+                            return List.of(server + " still has one");
+                        }
+                    }
+                    return List.of();
+                });
+        observer.poll(
+                "the clients to register again",
+                RETURN_LIMIT,
+                () -> {
+                    for (String server : servers) {
+                        if (client().instanceCount(server)
+                                < instanceCounts.getOrDefault(server, 0L)) {
+                            return List.of(server + " has fewer instances than before");
+                        }
+                    }
+                    return List.of();
+                });
+    }
+
+    private void keepEdits(List<String> servers)
+            throws IOException, StepFailedException, InterruptedException {
+        if (instanceCounts.isEmpty()) {
+            // the timers of a killed run may have fired, and consumers must not see these
+            // registrations
+            heldSinceMs = observer.ticker().nowMs();
+            hold.begin(servers);
+        }
+        extendHold();
+        awaitForEdits(
+                () -> {
+                    if (instanceCounts.isEmpty()) {
+                        // the run that began the hold was killed
+                        instances = observer.cluster().inventory(servers.get(0)).registered();
+                    }
+                    client().keepEdits(
+                                    servers, instances.stream().map(InstanceRecord::key).toList());
+                    return List.of();
+                });
+    }
+
+    private void release() throws IOException, StepFailedException, InterruptedException {
+        boolean wasHeld = !hold.servers().isEmpty();
+        stopWatchdog.run();
+        moved.clear();
+        instanceCounts.clear();
+        watcher.expectHeldPushes(false);
+        hold.end();
+        if (wasHeld) {
+            observer.log().accept("  resumed pushes");
+        }
+    }
+}

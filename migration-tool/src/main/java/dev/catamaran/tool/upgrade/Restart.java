@@ -1,0 +1,67 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Restarts one server in the release that it runs. It can be entered again at any point. */
+record Restart(
+        Observer observer,
+        RunningJob job,
+        Gate gate,
+        Watcher watcher,
+        RestartSequence sequence,
+        Step step) {
+
+    /** Marks that the server did not come back as it should. */
+    private static final String FAILED = "failed";
+
+    private static final Server SERVER =
+            new Server(
+                    "Nacos",
+                    NodeState::runsNacos2OrLater,
+                    CommandName.START_SAME,
+                    CommandName.STOP_SAME);
+
+    void run() throws IOException, StepFailedException, InterruptedException {
+        if (job.mark(JobProgress.NODE).isEmpty()) {
+            List<String> done =
+                    job.progress().done().stream().map(JobProgress.StepResult::node).toList();
+            String next =
+                    gate.awaitReady(step)
+                            .nextToReplace(one -> !done.contains(one.address()))
+                            .orElseThrow();
+            gate.takeBaseline();
+            job.setMark(JobProgress.NODE, next);
+        }
+        String node = job.mark(JobProgress.NODE).orElseThrow();
+        watcher.expect(new Expectation(Optional.of(node), Duration.ZERO));
+        if (job.mark(FAILED).isPresent()) {
+            // the operator has probably corrected the setting since
+            job.forgetCommands(node);
+            job.clearMark(FAILED);
+        }
+        observer.awaitState(
+                "the other nodes to be ready",
+                cluster ->
+                        job.hasRun(SERVER.stop(), node) ? List.of() : cluster.unreadyBesides(node));
+        ExpiryPause pause = new ExpiryPause(observer, job);
+        pause.beginForCluster();
+        try {
+            sequence.stop(SERVER, node);
+            sequence.start(SERVER, node);
+            sequence.admit(SERVER, node, step);
+        } catch (StepFailedException failed) {
+            job.setMark(FAILED, "yes");
+            throw new StepFailedException(
+                    "%s\nNo other server was touched in this step. Correct the settings of %s; the next run restarts it first"
+                            .formatted(failed.getMessage(), node));
+        }
+        pause.endAndWatch();
+    }
+}

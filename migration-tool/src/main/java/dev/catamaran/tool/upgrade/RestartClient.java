@@ -1,0 +1,88 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.plan.ClientMove;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The calls to servers that {@link RestartSequence} needs. Each may be repeated. */
+public interface RestartClient {
+
+    /** Whether the driver can open a new connection to a server's HTTP port. */
+    boolean canConnect(String address);
+
+    /**
+     * Relays the reports of the peers whose release a server does not know, and returns those
+     * peers.
+     */
+    List<String> introducePeers(String address, List<String> peers) throws IOException;
+
+    void transferLeader(String address, String group, String successor) throws IOException;
+
+    /** The ids of the gRPC connections that clients have to a server. */
+    List<String> connections(String address) throws IOException;
+
+    void move(List<ClientMove> moves) throws IOException;
+
+    /**
+     * Whether a server still has a replica of any of these connections; false if it cannot tell.
+     */
+    boolean remembers(String address, Set<String> connections) throws IOException;
+
+    /** How many instances a server holds, also while its lists are frozen; 0 if it cannot tell. */
+    long instanceCount(String address) throws IOException;
+
+    boolean pushesAreOn(String address) throws IOException;
+
+    /** Sets the switch in this server's memory, and reads it back. */
+    void setPushes(String address, boolean on) throws IOException;
+
+    /** The HTTP request that turns pushes on, for {@link TrafficControl#sendLater}. */
+    String requestToResumePushes(String address) throws IOException;
+
+    /**
+     * Starts a process that calls {@link #keepEdits} if the driver dies. Fails unless every server
+     * takes those calls.
+     *
+     * @return ends that process
+     */
+    Runnable guardEdits(List<String> servers) throws IOException;
+
+    /** Keeps these servers from deleting the edits of instances whose clients have reconnected. */
+    void keepEdits(List<String> servers, Collection<InstanceKey> instances) throws IOException;
+
+    /** Lets the edits of those of these instances expire that the server no longer has. */
+    void expireEditsOfEnded(String address, Collection<InstanceKey> instances) throws IOException;
+
+    /** Makes a server of 2.x or 3.x rebuild its cached lists of these services. */
+    void rebuildLists(String address, List<ServiceKey> services) throws IOException;
+
+    /** Sets weights and offline flags as an operator would. */
+    void edit(String address, List<InstanceRecord> instances) throws IOException;
+
+    /** Registers ephemeral instances, which last only if their clients' heartbeats follow. */
+    void register(String address, List<InstanceRecord> instances) throws IOException;
+
+    /** The MD5 of every config in a server's database. */
+    Map<ConfigKey, String> storedConfigs(String address) throws IOException;
+
+    /** The configs that a server serves with another MD5; an empty MD5 stands for a deleted one. */
+    Set<ConfigKey> differingConfigs(String address, Map<ConfigKey, String> md5s) throws IOException;
+
+    /** Whether a Nacos 1.4 server has changed from the old raft to JRaft. */
+    boolean hasLeftOldRaft(String address) throws IOException;
+
+    /**
+     * Has a Nacos 1.x server answer writes of instances with 503, or ends that, and reads it back.
+     */
+    void refuseWrites(String address, boolean refuse) throws IOException;
+
+    /** The HTTP request that ends that refusal, for {@link TrafficControl#sendLater}. */
+    String requestToAcceptWrites(String address) throws IOException;
+}

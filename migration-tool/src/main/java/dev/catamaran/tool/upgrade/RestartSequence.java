@@ -1,0 +1,308 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.ClientMove;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Edits;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Takes a server out of its cluster and brings one in, so that applications notice neither. Every
+ * step, undo and rollback calls {@link #stop}, {@link #start} and {@link #admit}, between the
+ * beginning and the end of an {@link ExpiryPause}. Each can be entered again after a kill.
+ */
+final class RestartSequence {
+
+    /** A server acknowledges an ephemeral write one second before it replicates it. */
+    private static final Duration REPLICATION = Duration.ofSeconds(2);
+
+    private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
+
+    /** Nacos reads its users and roles every 15 s. */
+    private static final Duration TOKEN_LIMIT = Duration.ofSeconds(20);
+
+    private final Observer observer;
+    private final RunningJob job;
+    private final Gate gate;
+    private final Watcher watcher;
+    private final TrafficControl traffic;
+    private final Fence fence;
+    private final Drain drain;
+    private Set<ConfigKey> configsBeforeStop = Set.of();
+
+    RestartSequence(Gate gate, Watcher watcher, TrafficControl traffic) {
+        this.observer = gate.observer();
+        this.job = gate.job();
+        this.gate = gate;
+        this.watcher = watcher;
+        this.traffic = traffic;
+        this.fence = new Fence(observer, traffic);
+        this.drain =
+                new Drain(
+                        observer,
+                        watcher,
+                        new PushHold(observer, job, traffic),
+                        gate.accepted().contains(Edits.CHANGED));
+    }
+
+    Fence fence() {
+        return fence;
+    }
+
+    Drain drain() {
+        return drain;
+    }
+
+    /** A single server's clients have nowhere else to go. */
+    private boolean isCluster() {
+        return observer.file().way() != Way.SINGLE;
+    }
+
+    private boolean isUndo() {
+        return job.mark(Undo.CAUSE).isPresent();
+    }
+
+    /** Moves leaders and clients off a server, and stops it. */
+    void stop(Server server, String node)
+            throws IOException, StepFailedException, InterruptedException {
+        job.once(CommandName.BEFORE_NODE, node);
+        if (isCluster() && !job.hasRun(server.stop(), node)) {
+            fence.restrict(node, Access.PEERS);
+            configsBeforeStop = new CatchUp(observer, gate, node).configs();
+            if (server.runs().test(observer.cluster().node(node))) {
+                vacate(node);
+                if (!isUndo()) {
+                    // the drain has taken time, and a second stop could cost the majority
+                    observer.awaitState(
+                            "the other nodes to be ready", cluster -> cluster.unreadyBesides(node));
+                }
+                // a member hands over its last writes and its raft groups by itself
+                if (!server.isMember()) {
+                    handOver(node);
+                }
+            }
+        }
+        job.stop(server, node);
+        try {
+            // clients that ignored the request to move have lost their connections only now
+            drain.finish();
+        } catch (StepFailedException.UndoWouldNotHelp failed) {
+            // ending the run here would leave the node without a server, and the gate checks again
+            observer.log().accept("  warning: " + failed.getMessage());
+        }
+    }
+
+    private void vacate(String node) throws IOException, StepFailedException, InterruptedException {
+        try {
+            if (drain.begin(connections -> ClientMove.draining(node, connections))) {
+                drain.finish();
+            }
+        } catch (StepFailedException failed) {
+            // a server that is being taken back may be too broken to help
+            if (!isUndo() && !job.progress().rollback()) {
+                throw failed;
+            }
+            observer.log()
+                    .accept(
+                            "  warning: %s stops without a drain: %s"
+                                    .formatted(node, failed.getMessage()));
+        }
+    }
+
+    /**
+     * Closing the port and moving the leaders each fail some writes, so they share their seconds.
+     */
+    private void handOver(String node) throws StepFailedException, InterruptedException {
+        boolean closed = fence.restrict(node, Access.DRIVER);
+        long replicatedAtMs = observer.ticker().nowMs() + REPLICATION.toMillis();
+        moveLeaders(node);
+        if (closed) {
+            observer.pause(Duration.ofMillis(replicatedAtMs - observer.ticker().nowMs()));
+        }
+    }
+
+    private void moveLeaders(String node) throws StepFailedException, InterruptedException {
+        observer
+                .poll(
+                        node + " to hand over its raft groups",
+                        TRANSFER_LIMIT,
+                        () -> {
+                            ClusterState cluster = observer.state();
+                            Optional<String> successor = cluster.nextLeaderAfter(node);
+                            if (successor.isEmpty()) {
+                                return List.of();
+                            }
+                            for (String group : cluster.groupsLedBy(node)) {
+                                observer.log()
+                                        .accept(
+                                                "  moving the leader of %s to %s"
+                                                        .formatted(group, successor.get()));
+                                observer.cluster()
+                                        .restarts()
+                                        .transferLeader(node, group, successor.get());
+                            }
+                            return cluster
+                                    .where(other -> other.leaders().containsValue(node))
+                                    .stream()
+                                    .map(other -> other + " takes it for a leader")
+                                    .toList();
+                        })
+                .stream()
+                .findFirst()
+                .ifPresent(
+                        problem ->
+                                observer.log()
+                                        .accept(
+                                                "  warning: persistent writes may wait for an election when %s stops: %s"
+                                                        .formatted(node, problem)));
+    }
+
+    /** Starts a server out of its clients' reach, and waits for its first answer. */
+    void start(Server server, String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer.Check answers = job.answersAs(server, node);
+        if (server.isMember()) {
+            // a member refuses what it cannot answer yet, and holds the writes that must wait
+            fence.open(node);
+        } else if (isCluster()) {
+            fence.restrict(node, server.isNacos1() ? Access.DRIVER : Access.PEERS);
+        }
+        job.start(server.start(), server.stop(), node, answers);
+        fence.renew();
+        watcher.follow(server.start(), node);
+        job.awaitStart(server.start(), node, answers);
+    }
+
+    /**
+     * Lets clients reach a started server once it serves correctly, and waits for the settle time.
+     */
+    void admit(Server server, String node, Step step)
+            throws IOException, StepFailedException, InterruptedException {
+        boolean joins = isCluster() && !server.isMember();
+        watcher.follow(server.start(), node);
+        ExpiryPause pause = new ExpiryPause(observer, job);
+        if (joins && server.isNacos1()) {
+            pause.begin(List.of(node));
+            new Nacos1Return(observer, traffic, fence, node).run();
+        } else if (joins) {
+            introducePeers(node);
+            fence.restrict(node, Access.PEERS);
+        }
+        observer.await(
+                "every node to be ready",
+                () -> {
+                    if (joins) {
+                        helpStartingServer(node, pause);
+                    }
+                    return gate.unready(step, observer.state());
+                });
+        long readySinceMs = observer.ticker().nowMs();
+        watcher.expect(Expectation.CALM);
+        if (joins) {
+            observer.await(
+                    node + " to pause its expiry checks",
+                    () -> {
+                        pause.include(node);
+                        return List.of();
+                    });
+            new CatchUp(observer, gate, node).await(configsBeforeStop);
+        } else if (!isCluster()) {
+            gate.restoreEdits(node);
+        }
+        if (!isUndo()) {
+            if (step.swapsForward()) {
+                requireTokens(node);
+            }
+            gate.requireFingerprint();
+        }
+        if (joins) {
+            fence.open(node);
+        }
+        gate.settle(step, readySinceMs);
+    }
+
+    /**
+     * Nacos 2.0 replicates nothing to a peer whose report it has not had. Later releases report
+     * over gRPC, which it does not understand, so they would drop its instances after three
+     * minutes.
+     */
+    private void introducePeers(String node) throws StepFailedException, InterruptedException {
+        observer.await(
+                node + " to know its peers",
+                () -> {
+                    ClusterState cluster = observer.state();
+                    NodeState started = cluster.node(node);
+                    if (started.release().isEmpty()) {
+                        return started.problems();
+                    }
+                    List<String> later =
+                            cluster.where(
+                                    peer ->
+                                            peer.runs(Software.NACOS_2)
+                                                    && started.runsBefore(peer.version()));
+                    return later.isEmpty()
+                            ? List.of()
+                            : observer.cluster().restarts().introducePeers(node, later).stream()
+                                    .map(peer -> "it has no report of " + peer)
+                                    .toList();
+                });
+    }
+
+    /** The reload matters to clients that no fence keeps away. */
+    private void helpStartingServer(String node, ExpiryPause pause) {
+        try {
+            if (observer.file().hasConfigs()) {
+                observer.cluster().swaps().reloadConfigs(node);
+            }
+            pause.include(node);
+        } catch (IOException stillStarting) {
+            // both are repeated and read back once it is ready
+        }
+    }
+
+    private void requireTokens(String node) throws StepFailedException, InterruptedException {
+        observer.await(
+                "the logins of applications to hold",
+                TOKEN_LIMIT,
+                () -> {
+                    List<String> problems = new ArrayList<>();
+                    for (String other : observer.file().addresses()) {
+                        if (!other.equals(node)
+                                && !observer.cluster().swaps().takesTokenOf(node, other)) {
+                            problems.add(
+                                    "%s refuses the tokens of %s. Compare their token secrets"
+                                            .formatted(node, other));
+                        }
+                    }
+                    return problems;
+                });
+    }
+
+    /** Resumes pushes and admits clients, as a run ends. Returns what could not be done. */
+    List<String> abandon() {
+        List<String> problems = new ArrayList<>();
+        try {
+            drain.finish();
+        } catch (IOException | StepFailedException | InterruptedException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+        try {
+            fence.openAll();
+        } catch (StepFailedException | InterruptedException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+        return problems;
+    }
+}

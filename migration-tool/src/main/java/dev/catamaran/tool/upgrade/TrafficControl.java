@@ -1,0 +1,53 @@
+package dev.catamaran.tool.upgrade;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** A platform's means to keep callers away from a server. Thread-safe. */
+public interface TrafficControl {
+
+    /** For a platform that cannot reach into its nodes. */
+    TrafficControl NONE = new TrafficControl() {};
+
+    /** After this time a packet filter's rules expire, and a delayed request is sent. */
+    Duration TIMEOUT = Duration.ofSeconds(45);
+
+    /** Who may call a server. */
+    enum Access {
+        EVERYONE,
+        /** Other servers and the driver. Clients keep the connections that they have. */
+        PEERS,
+        /** Only the driver reaches the HTTP port. Raft and gRPC between servers go on. */
+        DRIVER
+    }
+
+    /**
+     * Sets who may call a server, and reads that back. The caller repeats it within {@link
+     * #TIMEOUT}.
+     *
+     * @return false if the platform has no means to do so at this node
+     */
+    default boolean restrict(String address, Access access)
+            throws IOException, InterruptedException {
+        return false;
+    }
+
+    /**
+     * Has the node itself send an HTTP request to its server after {@link #TIMEOUT}, so that a
+     * switch is set back even if the driver's machine is lost. It replaces any earlier such
+     * request.
+     *
+     * @param request holds a token; empty to cancel
+     * @return false if the platform has no means to do so at this node
+     */
+    default boolean sendLater(String address, String request)
+            throws IOException, InterruptedException {
+        return false;
+    }
+
+    /** Tells the operator what will be done to keep clients away, or what its absence costs. */
+    default List<String> describe() throws InterruptedException {
+        return List.of();
+    }
+}

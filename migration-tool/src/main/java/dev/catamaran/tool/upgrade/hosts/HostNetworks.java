@@ -1,0 +1,58 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.upgrade.traffic.PacketFilter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Reaches the hosts over ssh, for their packet filters and timers. */
+final class HostNetworks implements PacketFilter.Nodes {
+
+    private final Ssh ssh;
+    private final Hosts hosts;
+    private final Map<String, List<String>> ownAddresses = new ConcurrentHashMap<>();
+
+    HostNetworks(Ssh ssh, Hosts hosts) {
+        this.ssh = ssh;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Optional<PacketFilter.Network> network(String address) {
+        return Optional.of(new PacketFilter.Network(shell(address), ""));
+    }
+
+    @Override
+    public Bash shell(String address) {
+        return ssh.shell(hosts.at(address).orElseThrow().ssh());
+    }
+
+    /** A host with several addresses may call from another one than it is listed by. */
+    @Override
+    public Set<String> peers() throws IOException, InterruptedException {
+        Set<String> peers = new TreeSet<>();
+        for (Hosts.Host host : hosts.machines()) {
+            peers.add(HostNames.resolve(host.ip()).getHostAddress());
+            if (!ownAddresses.containsKey(host.ssh())) {
+                String listed =
+                        Facts.parse(shell(host.address()).run("echo \"addresses=$(hostname -I)\""))
+                                .text("addresses");
+                ownAddresses.put(
+                        host.ssh(),
+                        Stream.of(listed.split(" ", -1))
+                                .filter(word -> word.matches("[0-9a-f.:]+"))
+                                .toList());
+            }
+        }
+        ownAddresses.values().forEach(peers::addAll);
+        return peers;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import java.io.IOException;
+import java.util.List;
+
+/** Restarts a server by deleting its pod, which returns with the StatefulSet's current template. */
+record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> addresses) {
+
+    /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
+    private static final int STOP_SECONDS = 3;
+
+    private Workload workload() throws IOException, InterruptedException {
+        return new Workload(api.get(Kind.STATEFUL_SET, target.statefulSet()), target.container());
+    }
+
+    void stop(String name) throws IOException, InterruptedException {
+        Pod old = waiter.forPod(name, pod -> !pod.isDeleted());
+        String image = Json.text(workload().nacos(), "/image");
+        if (!image.equals(old.image(target.container()))) {
+            throw new IOException(
+                    "the StatefulSet names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
+                            .formatted(image));
+        }
+        signalPeerFinders(name, "STOP");
+        api.delete(old, STOP_SECONDS);
+        waiter.forPod(name, pod -> !pod.uid().equals(old.uid()));
+    }
+
+    void awaitStart(String name) throws IOException, InterruptedException {
+        waiter.forPod(name, Pod::isReady);
+        signalPeerFinders(name, "CONT");
+    }
+
+    /**
+     * peer-finder would take a pod that is not ready off the member list, and so out of the raft.
+     */
+    private void signalPeerFinders(String restarting, String signal)
+            throws IOException, InterruptedException {
+        if (workload().mountAt(Workload.PEER_FINDER).isPresent()) {
+            for (String address : addresses) {
+                if (!Kubernetes.pod(address).equals(restarting)) {
+                    api.shell(Kubernetes.pod(address), target.container())
+                            .text(PodControl.SIGNAL.formatted("peer-finder", signal));
+                }
+            }
+        }
+    }
+}

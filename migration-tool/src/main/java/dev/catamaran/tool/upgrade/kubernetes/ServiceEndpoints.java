@@ -1,0 +1,158 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.traffic.RequestTimer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Takes pods out of the Services that clients use. Readiness cannot do that: a running pod's probe
+ * cannot be changed, and Nacos passes any probe before it has caught up. So while a pod is out, the
+ * Services also select a label that only the other pods have. The Service that gives the pods their
+ * names stays as it is.
+ */
+final class ServiceEndpoints implements TrafficControl {
+
+    static final String LABEL = "catamaran-serving";
+
+    /** The client exists only inside the driver's pod. */
+    interface Api {
+        ApiClient get() throws IOException;
+    }
+
+    private final Api api;
+    private final Kubernetes target;
+    private final List<String> addresses;
+    private final Set<String> excluded = new HashSet<>();
+
+    ServiceEndpoints(Api api, Kubernetes target, List<String> addresses) {
+        this.api = api;
+        this.target = target;
+        this.addresses = addresses;
+    }
+
+    private List<JsonNode> services() throws IOException, InterruptedException {
+        JsonNode set = api.get().get(Kind.STATEFUL_SET, target.statefulSet());
+        return new Workload(set, target.container())
+                .ownServices(api.get().list(Kind.SERVICE)).stream()
+                        .filter(
+                                service ->
+                                        !Json.name(service)
+                                                .equals(Json.text(set, "/spec/serviceName")))
+                        .toList();
+    }
+
+    @Override
+    public synchronized boolean restrict(String address, Access access)
+            throws IOException, InterruptedException {
+        if (access == Access.EVERYONE) {
+            excluded.remove(address);
+        } else {
+            excluded.add(address);
+        }
+        List<JsonNode> services = services();
+        // in this order, a Service never lacks a pod that may serve
+        if (excluded.isEmpty()) {
+            select(services, false);
+            labelPods();
+        } else if (!services.isEmpty()) {
+            labelPods();
+            select(services, true);
+        }
+        return !services.isEmpty();
+    }
+
+    private void select(List<JsonNode> services, boolean byLabel)
+            throws IOException, InterruptedException {
+        for (JsonNode service : services) {
+            set(Kind.SERVICE, service, "/spec/selector/" + LABEL, byLabel);
+        }
+    }
+
+    private void labelPods() throws IOException, InterruptedException {
+        for (String address : addresses) {
+            Optional<JsonNode> pod = api.get().find(Kind.POD, Kubernetes.pod(address));
+            if (pod.isPresent()) {
+                set(
+                        Kind.POD,
+                        pod.get(),
+                        "/metadata/labels/" + LABEL,
+                        !excluded.isEmpty() && !excluded.contains(address));
+            }
+        }
+    }
+
+    private void set(Kind kind, JsonNode object, String path, boolean present)
+            throws IOException, InterruptedException {
+        if (object.at(path).isMissingNode() != present) {
+            return;
+        }
+        JsonNode change =
+                present
+                        ? Workload.add(path, "true")
+                        : Json.of(Map.of("op", "remove", "path", path));
+        if (api.get()
+                        .patch(kind, Json.name(object), Json.of(List.of(change)), false)
+                        .at(path)
+                        .isMissingNode()
+                == present) {
+            throw new IOException(
+                    "the %s %s did not take the change of %s"
+                            .formatted(kind.title, Json.name(object), path));
+        }
+    }
+
+    @Override
+    public boolean sendLater(String address, String request)
+            throws IOException, InterruptedException {
+        return new RequestTimer(script -> run(Kubernetes.pod(address), script), address)
+                .set(request);
+    }
+
+    private String run(String pod, String script) throws IOException, InterruptedException {
+        Path input = Files.createTempFile("catamaran-script", ".sh");
+        try {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            api.get()
+                    .exec(
+                            pod,
+                            target.container(),
+                            "bash -s",
+                            Optional.of(Files.writeString(input, script)),
+                            out);
+            return out.toString(StandardCharsets.UTF_8);
+        } finally {
+            Files.delete(input);
+        }
+    }
+
+    @Override
+    public List<String> describe() throws InterruptedException {
+        String others =
+                "Clients that name pods, or use the StatefulSet's own Service, can reach a server"
+                        + " while it stops and starts, and may read old configs for some seconds. A"
+                        + " second Service with a cluster IP prevents that.";
+        try {
+            List<String> names = services().stream().map(Json::name).toList();
+            return names.isEmpty()
+                    ? List.of(others)
+                    : List.of(
+                            "While a server is replaced, the Services %s also select the label %s, which only the other pods have."
+                                    .formatted(names, LABEL),
+                            others);
+        } catch (IOException e) {
+            return List.of("The Services cannot be read: " + e.getMessage());
+        }
+    }
+}

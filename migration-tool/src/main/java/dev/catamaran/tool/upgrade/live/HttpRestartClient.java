@@ -1,0 +1,269 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.ConfigCache;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.live.nacos.EditExpiry;
+import dev.catamaran.tool.live.nacos.Instances;
+import dev.catamaran.tool.live.nacos.LegacyRaft;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.NamingClients;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.nacos.ServiceState;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.plan.ClientMove;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The calls around a restart, to running servers. */
+record HttpRestartClient(
+        Function<String, NodeReader> nodes, String contextPath, Credentials credentials)
+        implements RestartClient {
+
+    private static final int PARALLEL = 8;
+
+    /** A server waits 3 s for each client that ignores the request to move. */
+    private static final int PARALLEL_MOVES = 48;
+
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
+
+    private LiveServer server(String address) {
+        return nodes.apply(address).server();
+    }
+
+    private ServerKind kind(String address) throws IOException {
+        return nodes.apply(address).kind();
+    }
+
+    private ServerApi api(String address) throws IOException {
+        return nodes.apply(address).api();
+    }
+
+    @Override
+    public boolean canConnect(String address) {
+        Member member = Member.parse(address).orElseThrow();
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(HostNames.resolve(member.host()), member.port()),
+                    CONNECT_TIMEOUT_MS);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    @Override
+    public List<String> introducePeers(String address, List<String> peers) throws IOException {
+        ClusterApi server = nodes.apply(address).cluster();
+        List<String> unknown =
+                server
+                        .nodes()
+                        .orElseThrow(() -> new IOException(address + " tells no member list"))
+                        .stream()
+                        .filter(peer -> peer.version().isEmpty())
+                        .map(ClusterApi.Node::address)
+                        .filter(peers::contains)
+                        .toList();
+        for (String peer : unknown) {
+            server.relayReportOf(nodes.apply(peer).cluster());
+        }
+        return unknown;
+    }
+
+    @Override
+    public void transferLeader(String address, String group, String successor) throws IOException {
+        Member member = Member.parse(successor).orElseThrow();
+        nodes.apply(address)
+                .cluster()
+                .transferLeader(group, member.host() + ":" + (member.port() - Member.RAFT_OFFSET));
+    }
+
+    @Override
+    public List<String> connections(String address) throws IOException {
+        return api(address).connections().stream().map(ServerApi.Connection::id).toList();
+    }
+
+    @Override
+    public void move(List<ClientMove> moves) throws IOException {
+        Parallel.map(
+                moves,
+                PARALLEL_MOVES,
+                move -> {
+                    api(move.from()).moveClient(move.connection(), move.to());
+                    return move;
+                });
+    }
+
+    @Override
+    public boolean remembers(String address, Set<String> connections) throws IOException {
+        return new NamingClients(server(address)::once, kind(address))
+                .ids().orElse(List.of()).stream().anyMatch(connections::contains);
+    }
+
+    @Override
+    public long instanceCount(String address) throws IOException {
+        return api(address).instanceCount().orElse(0);
+    }
+
+    @Override
+    public boolean pushesAreOn(String address) throws IOException {
+        return !"false".equals(api(address).switches().get("pushEnabled"));
+    }
+
+    @Override
+    public void setPushes(String address, boolean on) throws IOException {
+        server(address).once(api(address).pushSwitch(on)).requireOk();
+        if (pushesAreOn(address) != on && !api(address).hidesSwitches()) {
+            throw new IOException(address + " did not take the switch pushEnabled=" + on);
+        }
+    }
+
+    @Override
+    public String requestToResumePushes(String address) throws IOException {
+        return onTheWire(address, api(address).pushSwitch(true));
+    }
+
+    private String onTheWire(String address, ServerCall call) throws IOException {
+        return call.onTheWire(server(address).locate(), server(address).token());
+    }
+
+    @Override
+    public Runnable guardEdits(List<String> servers) throws IOException {
+        for (String address : servers) {
+            new EditExpiry(server(address)).requireAccess();
+        }
+        return EditWatchdog.start(contextPath, credentials, servers);
+    }
+
+    @Override
+    public void keepEdits(List<String> servers, Collection<InstanceKey> instances)
+            throws IOException {
+        Parallel.map(
+                servers,
+                PARALLEL,
+                address -> {
+                    new EditExpiry(server(address)).cancel(instances);
+                    return address;
+                });
+    }
+
+    @Override
+    public void expireEditsOfEnded(String address, Collection<InstanceKey> instances)
+            throws IOException {
+        Set<InstanceKey> ended = new HashSet<>(instances);
+        for (ServiceState service :
+                Parallel.map(
+                        instances.stream().map(InstanceKey::service).distinct().toList(),
+                        PARALLEL,
+                        new Catalog(server(address)::once, kind(address))::read)) {
+            service.instances().forEach(one -> ended.remove(one.key()));
+        }
+        if (!ended.isEmpty()) {
+            new EditExpiry(server(address)).schedule(ended);
+        }
+    }
+
+    @Override
+    public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
+        new EditExpiry(server(address)).touch(services);
+    }
+
+    @Override
+    public void edit(String address, List<InstanceRecord> instances) throws IOException {
+        for (InstanceRecord instance : instances) {
+            new Instances(server(address)::once, kind(address)).edit(instance);
+        }
+    }
+
+    @Override
+    public void register(String address, List<InstanceRecord> instances) throws IOException {
+        Instances calls = new Instances(server(address)::once, kind(address));
+        // Nacos 1.x overwrites concurrent changes of one service
+        Parallel.map(
+                instances.stream().collect(Collectors.groupingBy(InstanceRecord::service)).values(),
+                PARALLEL,
+                ofService -> {
+                    for (InstanceRecord instance : ofService) {
+                        calls.register(instance);
+                    }
+                    return ofService;
+                });
+    }
+
+    @Override
+    public Map<ConfigKey, String> storedConfigs(String address) throws IOException {
+        Map<ConfigKey, String> md5s = new HashMap<>();
+        ConfigPages pages = new ConfigClient(server(address), kind(address)).pagesOfAllNamespaces();
+        while (pages.hasNext()) {
+            pages.next().stream()
+                    .filter(row -> !row.shadow() && !row.key().group().equals(Canary.GROUP))
+                    .forEach(row -> md5s.put(row.key(), row.md5()));
+        }
+        return md5s;
+    }
+
+    @Override
+    public Set<ConfigKey> differingConfigs(String address, Map<ConfigKey, String> md5s)
+            throws IOException {
+        return new ConfigCache(server(address)::once).differing(md5s);
+    }
+
+    @Override
+    public boolean hasLeftOldRaft(String address) throws IOException {
+        return new LegacyRaft(nodes.apply(address)::askAsPeer).hasStopped();
+    }
+
+    @Override
+    public void refuseWrites(String address, boolean refuse) throws IOException {
+        if (refusesWrites(address) != refuse) {
+            server(address).once(writeLimit(address, refuse)).requireOk();
+            if (refusesWrites(address) != refuse) {
+                throw new IOException(address + " did not take the switch limitedUrlMap");
+            }
+        }
+    }
+
+    @Override
+    public String requestToAcceptWrites(String address) throws IOException {
+        return onTheWire(address, writeLimit(address, false));
+    }
+
+    private boolean refusesWrites(String address) throws IOException {
+        return limitedUrls(address).containsKey(ServerApi.instanceWritePrefix(contextPath));
+    }
+
+    private Map<String, Integer> limitedUrls(String address) throws IOException {
+        return new ServerApi(nodes.apply(address)::askAsPeer).limitedUrls();
+    }
+
+    /** The operator's own limits stay. */
+    private ServerCall writeLimit(String address, boolean refuse) throws IOException {
+        Map<String, Integer> limits = limitedUrls(address);
+        limits.compute(
+                ServerApi.instanceWritePrefix(contextPath),
+                (prefix, status) -> refuse ? 503 : null);
+        return ServerApi.urlLimits(limits);
+    }
+}

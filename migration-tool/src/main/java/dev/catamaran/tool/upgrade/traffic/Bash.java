@@ -1,0 +1,51 @@
+package dev.catamaran.tool.upgrade.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Runs scripts somewhere. They travel on standard input, because they may hold a token. */
+@FunctionalInterface
+public interface Bash {
+
+    /** Returns the script's output, and fails unless its exit code is 0. */
+    String run(String script) throws IOException, InterruptedException;
+
+    /** The shell behind a command that ends in {@code bash -s}. */
+    static Bash of(List<String> command) {
+        return script -> {
+            CommandProcess.Output output =
+                    CommandProcess.capture(
+                            new ProcessBuilder(command),
+                            out -> out.write(script.getBytes(UTF_8)),
+                            Duration.ofSeconds(15));
+            if (output.exitCode() != 0) {
+                throw new IOException(output.error());
+            }
+            return output.out();
+        };
+    }
+
+    /** Runs a script of this package, and returns its last line, which follows any login banner. */
+    default String call(String resource, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        StringBuilder script = new StringBuilder();
+        variables.forEach((name, value) -> script.append(name + "=" + quoted(value) + "\n"));
+        try (InputStream in = requireNonNull(Bash.class.getResourceAsStream(resource))) {
+            // as one group, so that a script that is cut off does nothing
+            script.append("{\n" + new String(in.readAllBytes(), UTF_8) + "} </dev/null\n");
+        }
+        return run(script.toString()).strip().lines().reduce("", (earlier, later) -> later);
+    }
+
+    /** This text as one word of a shell script. */
+    static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,241 @@
+package dev.catamaran.tool.upgrade;
+
+import static dev.catamaran.tool.upgrade.SwapTest.assertEnds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.Driver.Outcome;
+import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Liveness;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** What applications and operators see of a roll and a restart, on simulated servers. */
+class RestartSequenceTest {
+
+    private final Simulation run = SwapTest.cluster(1, "2.2.3", "2.5.1");
+    private final SimulatedCluster cluster = run.cluster;
+
+    RestartSequenceTest() {
+        run.undoesHarm = true;
+    }
+
+    private void afterFirstStart(Consumer<Machine> event) {
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-")) {
+                        cluster.hook = later -> {};
+                        event.accept(cluster.machine(what.substring(what.lastIndexOf(' ') + 1)));
+                    }
+                };
+    }
+
+    private List<String> stops() {
+        return cluster.commands.stream().filter(command -> command.startsWith("stop-")).toList();
+    }
+
+    @Test
+    void eachServerRestartsOnceAndIsAdmittedOnlyWithCurrentConfigs() {
+        cluster.hook =
+                what ->
+                        assertThat(cluster.machines)
+                                .noneMatch(
+                                        one ->
+                                                cluster.restarts.servesOldConfigs(one.address)
+                                                        && cluster.restarts.access(one.address)
+                                                                == TrafficControl.Access.EVERYONE);
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(stops()).hasSize(3);
+    }
+
+    @Test
+    void pushesAndPortsReturnWithinAMinuteOfAKillAtAnyChange() {
+        int held = 0;
+        for (int change = 0; change < 120; change++) {
+            Simulation killed = SwapTest.cluster(1, "2.2.3", "2.5.1");
+            assertThat(killed.isKilledAt(change, killed::upgrade)).isTrue();
+            held += killed.cluster.restarts.holdingPushes.size();
+            killed.cluster.advance(59_000);
+            killed.assertClientsAreServed("change " + change);
+            if (change % 4 == 0) {
+                assertEnds(killed, killed.upgrade(), Outcome.UPGRADED, "2.5.1", "change " + change);
+            }
+        }
+        assertThat(held).isPositive();
+    }
+
+    @Test
+    void pushesStayHeldThroughTheStopForClientsThatIgnoreTheMove() {
+        cluster.restarts.clientsIgnoreMoves = true;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
+    void aRollGoesOnWithoutAFilter() {
+        cluster.restarts.hasFilter = false;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
+    void aFilterThatLocksOutTheDriverIsRemovedAtOnce() {
+        cluster.restarts.filterLocksOutDriver = true;
+        cluster.hook =
+                what ->
+                        assertThat(cluster.machines)
+                                .allMatch(
+                                        one ->
+                                                cluster.restarts.access(one.address)
+                                                        == TrafficControl.Access.EVERYONE);
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
+    void noClientIsMovedIfItsEditsCannotBeKept() {
+        cluster.restarts.grpcIsBlocked = true;
+        Result result = run.upgrade();
+        assertThat(stops()).isEmpty();
+        run.assertClientsAreServed("blocked");
+        assertThat(result.message()).contains("no route to 9848", "--accept edits-changed");
+        run.accepted = Set.of("edits-changed");
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+    }
+
+    @Test
+    void aLostOfflineFlagFailsTheGateByNameAndUndoesNothing() {
+        afterFirstStart(server -> cluster.restarts.offline = false);
+        Result result = run.upgrade();
+        assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(result.message()).contains(SimulatedRestarts.EDITED + " was offline");
+        cluster.restarts.offline = true;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "set again");
+        assertThat(stops()).hasSize(3);
+    }
+
+    @Test
+    void aServerThatAloneHasDroppedAnEndedInstanceIsRight() {
+        cluster.owners.put("app-7", Liveness.NOT_IN_SERVICE);
+        afterFirstStart(server -> server.hidden = Set.of("app-7"));
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(run.timeline).noneMatch(event -> event.kind() == Event.Kind.HARM);
+    }
+
+    @Test
+    void aServerThatLacksALiveInstanceIsUndoneBeforeAnyClientReachesIt() {
+        cluster.owners.put("app-7", new Liveness(true, cluster.leader.address));
+        afterFirstStart(
+                server -> {
+                    server.hidden = Set.of("app-7");
+                    cluster.hook =
+                            what ->
+                                    assertThat(
+                                                    server.hidden.isEmpty()
+                                                            || cluster.restarts.access(
+                                                                            server.address)
+                                                                    != TrafficControl.Access
+                                                                            .EVERYONE)
+                                            .isTrue();
+                });
+        assertEnds(run, run.upgrade(), Outcome.UNDONE, "2.2.3", "the undo");
+    }
+
+    @Test
+    void lateReplicationWhileAServerIsDownDoesNotStopItsStart() {
+        cluster.ephemeral.forEach(
+                instance ->
+                        cluster.owners.put(instance, new Liveness(true, cluster.leader.address)));
+        afterFirstStart(
+                server -> {
+                    server.answersAtMs += 60_000;
+                    cluster.hook =
+                            what ->
+                                    cluster.machines.stream()
+                                            .filter(one -> one != server && one != cluster.leader)
+                                            .forEach(
+                                                    one ->
+                                                            one.hidden =
+                                                                    cluster.nowMs()
+                                                                                    < server.answersAtMs
+                                                                                            - 3_000
+                                                                            ? Set.of(
+                                                                                    "app-7",
+                                                                                    "app-8",
+                                                                                    "app-9")
+                                                                            : Set.of());
+                });
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
+    void aReturningNacos20LearnsOfItsLaterPeers() {
+        Simulation old = SwapTest.cluster(1, "2.0.3", "2.5.1");
+        old.until = Optional.of("roll-2");
+        old.upgrade();
+        old.until = Optional.empty();
+        assertEnds(old, old.rollback(), Outcome.ROLLED_BACK, "2.0.3", "the rollback");
+    }
+
+    @Test
+    void anUndoNamesTheEditsThatItsStepHasLost() {
+        cluster.swaps.hangingRelease = "2.5.1";
+        afterFirstStart(server -> cluster.restarts.offline = false);
+        assertThat(run.upgrade().message())
+                .contains("was undone", SimulatedRestarts.EDITED + " was offline");
+    }
+
+    @Test
+    void noLeaderIsTransferredWhileNacos203Runs() {
+        Simulation old = SwapTest.cluster(1, "2.0.3", "2.5.1");
+        assertEnds(old, old.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
+    void harmBetweenTwoOtherServersIsNotUndone() {
+        cluster.owners.put("app-7", new Liveness(true, cluster.leader.address));
+        afterFirstStart(
+                server ->
+                        cluster.machines.stream()
+                                .filter(one -> one != server && one != cluster.leader)
+                                .forEach(one -> one.hidden = Set.of("app-7")));
+        Result result = run.upgrade();
+        assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(result.message()).contains("app-7", "would not cure");
+        assertThat(stops()).hasSize(1);
+    }
+
+    @Test
+    void aRestartGoesOnAfterAKillAtAnyChange() {
+        int change = 0;
+        for (Simulation one = SwapTest.cluster(0, "2.5.1", "2.5.1");
+                one.isKilledAt(change, one::restart);
+                one = SwapTest.cluster(change % 4, "2.5.1", "2.5.1")) {
+            assertEnds(one, one.restart(), Outcome.RESTARTED, "2.5.1", "change " + change);
+            assertThat(one.cluster.commands)
+                    .filteredOn(command -> command.startsWith("start-same"))
+                    .doesNotHaveDuplicates()
+                    .hasSameSizeAs(one.cluster.machines);
+            change += 5;
+        }
+        assertThat(change).isGreaterThan(100);
+    }
+
+    @Test
+    void aRestartStopsAtTheFirstServerThatDoesNotReturn() {
+        cluster.swaps.hangingRelease = "2.2.3";
+        assertThat(run.restart().message()).contains("did not come back", "Correct the settings");
+        assertThat(stops()).hasSize(1);
+        assertThat(run.upgrade().message()).contains("a restart of this cluster has not ended");
+        cluster.swaps.hangingRelease = "";
+        assertEnds(run, run.restart(), Outcome.RESTARTED, "2.2.3", "corrected");
+    }
+
+    @Test
+    void aRestartWaitsForAnUnfinishedUpgrade() {
+        run.until = Optional.of("roll-1");
+        run.upgrade();
+        assertThat(run.restart().message()).contains("an upgrade of this cluster has not ended");
+    }
+}

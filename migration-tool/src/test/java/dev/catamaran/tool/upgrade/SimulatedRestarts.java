@@ -1,0 +1,318 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.plan.ClientMove;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The gRPC clients, push switches, packet filters and config caches of a {@link SimulatedCluster}.
+ * Whatever an application would notice is a violation.
+ */
+final class SimulatedRestarts implements RestartClient, TrafficControl {
+
+    private static final ConfigKey CONFIG = new ConfigKey("", "G", "changed-during-a-start");
+    static final InstanceKey EDITED =
+            new InstanceKey(ServiceKey.of("public", "G", "edited"), "127.0.0.7", 80, "");
+
+    private record Rule(Access access, long untilMs) {}
+
+    private final SimulatedCluster cluster;
+
+    /** The server of each connection. */
+    final Map<String, String> connections = new TreeMap<>();
+
+    final Set<String> holdingPushes = new HashSet<>();
+    final Set<String> refusingWrites = new HashSet<>();
+
+    /** Servers of 2.0 that have started beside a later release, and replicate nothing to it. */
+    final Set<String> lackingReports = new HashSet<>();
+
+    boolean hasFilter = true;
+    boolean filterLocksOutDriver;
+    boolean grpcIsBlocked;
+    boolean clientsIgnoreMoves;
+    boolean offline = true;
+
+    private final Map<String, Rule> rules = new HashMap<>();
+    private final Map<String, Long> timers = new HashMap<>();
+    private final Map<String, Long> configsCurrentAtMs = new HashMap<>();
+    private final Map<String, Long> editsExpireAtMs = new HashMap<>();
+    private long registeredAgainAtMs;
+    private boolean watchdogWaits;
+
+    SimulatedRestarts(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    private List<String> nacosServers() {
+        return cluster.machines.stream()
+                .map(one -> one.address)
+                .filter(one -> cluster.node(one).runsNacos2OrLater())
+                .toList();
+    }
+
+    Access access(String address) {
+        Rule rule = rules.get(address);
+        return rule == null || rule.untilMs() <= cluster.nowMs() ? Access.EVERYONE : rule.access();
+    }
+
+    private boolean anyAcknowledgesRefusals() {
+        return cluster.machines.stream().anyMatch(one -> one.version.equals("2.0.3"));
+    }
+
+    private boolean filters() {
+        return hasFilter && !filterLocksOutDriver && cluster.machines.size() > 1;
+    }
+
+    List<InstanceRecord> registered() {
+        return List.of(
+                new InstanceRecord(
+                        EDITED, 1, !offline, true, true, new TreeMap<>(), "", LegacyExtras.NONE));
+    }
+
+    void timePasses() {
+        for (String address : List.copyOf(timers.keySet())) {
+            if (timers.get(address) <= cluster.nowMs()) {
+                timers.remove(address);
+                holdingPushes.remove(address);
+                refusingWrites.remove(address);
+            }
+        }
+        offline &= !editsExpireAtMs.values().removeIf(atMs -> atMs <= cluster.nowMs());
+    }
+
+    void driverDies() {
+        if (watchdogWaits) {
+            editsExpireAtMs.clear();
+        }
+        watchdogWaits = false;
+    }
+
+    void stops(Machine machine) {
+        String address = machine.address;
+        if (nacosServers().contains(address) && cluster.machines.size() > 1) {
+            cluster.forbid(
+                    machine == cluster.leader && !anyAcknowledgesRefusals(),
+                    "a leader was stopped");
+            cluster.forbid(
+                    filters() && access(address) != Access.DRIVER, "a stopping server took writes");
+            List<String> others =
+                    nacosServers().stream().filter(other -> !other.equals(address)).toList();
+            connections(address).forEach(id -> reconnect(id, others.get(0)));
+        }
+        holdingPushes.remove(address);
+        editsExpireAtMs.remove(address);
+        configsCurrentAtMs.remove(address);
+    }
+
+    void starts(Machine machine) {
+        if (machine.version.startsWith("2.0.")
+                && cluster.machines.stream().anyMatch(one -> one.version.startsWith("2.5."))) {
+            lackingReports.add(machine.address);
+        }
+        if (machine.process != Software.CATAMARAN) {
+            cluster.forbid(
+                    filters() && access(machine.address) == Access.EVERYONE,
+                    "clients reached a starting server");
+            configsCurrentAtMs.put(machine.address, machine.answersAtMs + 8_000);
+        }
+    }
+
+    private void reconnect(String id, String server) {
+        cluster.forbid(!holdingPushes.containsAll(nacosServers()), "consumers saw a client leave");
+        connections.remove(id);
+        connections.put(id + "'", server);
+        registeredAgainAtMs = cluster.nowMs() + 4_000;
+        nacosServers().forEach(one -> editsExpireAtMs.putIfAbsent(one, cluster.nowMs() + 60_000));
+    }
+
+    boolean servesOldConfigs(String address) {
+        return configsCurrentAtMs.getOrDefault(address, 0L) > cluster.nowMs();
+    }
+
+    @Override
+    public boolean restrict(String address, Access access) {
+        if (hasFilter) {
+            cluster.forbid(
+                    access(address) == Access.DRIVER
+                            && access == Access.PEERS
+                            && cluster.node(address).runs(Software.NACOS_1)
+                            && cluster.node(address).version().startsWith("1.4.")
+                            && !hasLeftOldRaft(address)
+                            && !refusingWrites.contains(address),
+                    "writes were forwarded to the old raft");
+            rules.put(address, new Rule(access, cluster.nowMs() + TIMEOUT.toMillis()));
+        }
+        return hasFilter;
+    }
+
+    @Override
+    public boolean sendLater(String address, String request) {
+        timers.compute(
+                address,
+                (key, earlier) -> request.isEmpty() ? null : cluster.nowMs() + TIMEOUT.toMillis());
+        return true;
+    }
+
+    @Override
+    public boolean canConnect(String address) {
+        return !cluster.node(address).runs(Software.NONE)
+                && !(filterLocksOutDriver && access(address) != Access.EVERYONE);
+    }
+
+    @Override
+    public List<String> introducePeers(String address, List<String> peers) throws IOException {
+        return lackingReports.remove(cluster.reach(address).address) ? peers : List.of();
+    }
+
+    @Override
+    public void transferLeader(String address, String group, String successor) throws IOException {
+        cluster.forbid(anyAcknowledgesRefusals(), "a former leader's refusal was acknowledged");
+        cluster.leader = cluster.reach(successor);
+    }
+
+    @Override
+    public List<String> connections(String address) {
+        return connections.keySet().stream()
+                .filter(id -> connections.get(id).equals(address))
+                .toList();
+    }
+
+    @Override
+    public void move(List<ClientMove> moves) {
+        if (!clientsIgnoreMoves) {
+            cluster.change(
+                    "moves", () -> moves.forEach(move -> reconnect(move.connection(), move.to())));
+        }
+    }
+
+    @Override
+    public boolean remembers(String address, Set<String> ids) {
+        return false;
+    }
+
+    @Override
+    public long instanceCount(String address) throws IOException {
+        cluster.reach(address);
+        return cluster.ephemeral.size();
+    }
+
+    @Override
+    public boolean pushesAreOn(String address) throws IOException {
+        return !holdingPushes.contains(cluster.reach(address).address);
+    }
+
+    @Override
+    public void setPushes(String address, boolean on) throws IOException {
+        cluster.reach(address);
+        cluster.forbid(
+                on && cluster.nowMs() < registeredAgainAtMs, "consumers missed moving clients");
+        cluster.change(
+                "pushes " + on,
+                () -> {
+                    if (on) {
+                        holdingPushes.remove(address);
+                    } else {
+                        holdingPushes.add(address);
+                    }
+                });
+    }
+
+    @Override
+    public String requestToResumePushes(String address) {
+        return "resume";
+    }
+
+    @Override
+    public Runnable guardEdits(List<String> servers) throws IOException {
+        keepEdits(servers, List.of());
+        watchdogWaits = true;
+        return () -> watchdogWaits = false;
+    }
+
+    @Override
+    public void keepEdits(List<String> servers, Collection<InstanceKey> instances)
+            throws IOException {
+        if (grpcIsBlocked) {
+            throw new IOException("no route to 9848");
+        }
+        if (instances.contains(EDITED)) {
+            cluster.forbid(!holdingPushes.containsAll(servers), "consumers saw an instance twice");
+            servers.forEach(editsExpireAtMs::remove);
+        }
+    }
+
+    @Override
+    public void expireEditsOfEnded(String address, Collection<InstanceKey> instances)
+            throws IOException {
+        cluster.reach(address);
+    }
+
+    @Override
+    public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
+        cluster.reach(address);
+    }
+
+    @Override
+    public void edit(String address, List<InstanceRecord> instances) {
+        instances.forEach(one -> offline = !one.enabled());
+    }
+
+    @Override
+    public void register(String address, List<InstanceRecord> instances) {
+        edit(address, instances);
+    }
+
+    @Override
+    public Map<ConfigKey, String> storedConfigs(String address) throws IOException {
+        cluster.reach(address);
+        return Map.of(CONFIG, "md5");
+    }
+
+    @Override
+    public Set<ConfigKey> differingConfigs(String address, Map<ConfigKey, String> md5s)
+            throws IOException {
+        return servesOldConfigs(cluster.reach(address).address)
+                ? Set.copyOf(md5s.keySet())
+                : Set.of();
+    }
+
+    @Override
+    public boolean hasLeftOldRaft(String address) {
+        return cluster.machine(address).answersAtMs + 6_000 <= cluster.nowMs();
+    }
+
+    @Override
+    public void refuseWrites(String address, boolean refuse) throws IOException {
+        cluster.reach(address);
+        cluster.forbid(!refuse && !hasLeftOldRaft(address), "the old raft got writes");
+        cluster.change(
+                "refusal " + refuse,
+                () -> {
+                    if (refuse) {
+                        refusingWrites.add(address);
+                    } else {
+                        refusingWrites.remove(address);
+                    }
+                });
+    }
+
+    @Override
+    public String requestToAcceptWrites(String address) {
+        return "accept";
+    }
+}

@@ -1,0 +1,153 @@
+package dev.catamaran.tool.upgrade.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code filter.sh} between two network namespaces that have no route out. Needs root. */
+@Tag("slow")
+class FilterScriptTest {
+
+    private static final Bash LOCAL = Bash.of(List.of("bash", "-s"));
+
+    /** The last part of each caller's address. */
+    private static final Map<String, Integer> CALLERS = Map.of("driver", 2, "peer", 3, "client", 4);
+
+    private final String server = "catamaran-filter-" + ProcessHandle.current().pid();
+    private final String callers = server + "-callers";
+    private Process listener;
+
+    /** Stands in for Nacos, until its input ends. */
+    public static final class Listener {
+        public static void main(String[] none) throws IOException {
+            try (ServerSocket http = new ServerSocket(8848, 1000);
+                    ServerSocket grpc = new ServerSocket(9848, 1000);
+                    ServerSocket raft = new ServerSocket(7848, 1000)) {
+                System.out.println(List.of(http, grpc, raft));
+                System.in.readAllBytes();
+            }
+        }
+
+        private Listener() {}
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        assumeTrue(
+                LOCAL.run("command -v nft && ip netns add " + server + " && echo made; true")
+                        .contains("made"),
+                "needs root, iproute2 and nftables");
+        listener =
+                new ProcessBuilder(
+                                "ip",
+                                "netns",
+                                "exec",
+                                server,
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Listener.class.getName())
+                        .start();
+        LOCAL.run(
+                """
+                set -e
+                ip netns add %2$s
+                ip -n %1$s link add eth0 up type veth peer name eth0 netns %2$s
+                ip -n %1$s address add 10.43.0.1/24 dev eth0
+                ip -n %2$s link set eth0 up
+                for n in 2 3 4; do ip -n %2$s address add 10.43.0.$n/24 dev eth0; done
+                ip netns exec %1$s nft add table inet operators
+                """
+                        .formatted(server, callers));
+        assertThat(listener.getInputStream().read()).isPositive();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        if (listener != null) {
+            listener.destroyForcibly();
+            LOCAL.run("ip netns delete %s; ip netns delete %s".formatted(server, callers));
+        }
+    }
+
+    private String filter(String hidden, String action, int seconds) throws Exception {
+        Bash without =
+                script ->
+                        LOCAL.run(
+                                "command() { [[ ! $2 =~ ^(%s)$ ]] && builtin command \"$@\"; }\n%s"
+                                        .formatted(hidden, script));
+        return without.call(
+                "filter.sh",
+                Map.of(
+                        "action",
+                        action,
+                        "port",
+                        "8848",
+                        "driver",
+                        "10.43.0.2",
+                        "peers",
+                        "10.43.0.3 fd00::3",
+                        "seconds",
+                        "" + seconds,
+                        "pid",
+                        "" + listener.pid()));
+    }
+
+    private List<String> refused() throws Exception {
+        StringBuilder script = new StringBuilder();
+        CALLERS.forEach(
+                (name, number) ->
+                        script.append(
+                                """
+                                ip route replace 10.43.0.1 dev eth0 src 10.43.0.%d
+                                for port in 7848 8848 9848; do (: <>/dev/tcp/10.43.0.1/$port) || echo %s:$port; done
+                                """
+                                        .formatted(number, name)));
+        return Bash.of(List.of("ip", "netns", "exec", callers, "bash", "-s"))
+                .run(script.toString())
+                .lines()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nftables, iptables-restore", "iptables, nft"})
+    void itRefusesOnlyTheRightCallersAndExpires(String program, String hidden) throws Exception {
+        assumeTrue(
+                program.equals("nftables") || !LOCAL.run("command -v iptables; true").isEmpty(),
+                "needs iptables");
+        assertThat(filter(hidden, "probe", 60)).isEqualTo(program);
+        assertThat(refused()).isEmpty();
+
+        filter(hidden, "peers", 60);
+        assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:9848");
+        filter(hidden, "driver", 60);
+        assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:8848", "peer:9848");
+
+        filter(hidden, "driver", 1);
+        await().until(() -> refused().isEmpty());
+
+        filter(hidden, "everyone", 60);
+        filter(hidden, "everyone", 60);
+        assertThat(LOCAL.run("ip netns exec " + server + " nft list ruleset"))
+                .contains("operators")
+                .doesNotContain("catamaran");
+    }
+
+    @Test
+    void withoutAProgramItSaysSo() throws Exception {
+        assertThat(filter("nft|iptables.*", "peers", 60)).isEqualTo("none");
+        assertThat(refused()).isEmpty();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.catamaran.tool.upgrade.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class RequestTimerTest {
+
+    private final List<String> received = new CopyOnWriteArrayList<>();
+    private HttpServer server;
+    private String address;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                call -> {
+                    received.add(
+                            call.getRequestMethod()
+                                    + " "
+                                    + call.getRequestURI()
+                                    + " "
+                                    + call.getRequestHeaders().getFirst("Authorization"));
+                    call.sendResponseHeaders(received.size() == 1 ? 503 : 200, -1);
+                    call.close();
+                });
+        server.start();
+        address = "127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private RequestTimer timer(int seconds) {
+        return new RequestTimer(
+                Bash.of(List.of("bash", "-s")), address, Duration.ofSeconds(seconds));
+    }
+
+    private String request(String token) throws IOException {
+        return ServerCall.of("PUT", "/switch")
+                .inQuery("value", "true")
+                .onTheWire(new ServerAddress("http://" + address, "/nacos"), token);
+    }
+
+    private List<String> timerArguments() {
+        List<String> found = new ArrayList<>();
+        for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+            try {
+                found.add(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")));
+            } catch (IOException ended) {
+                // it is no timer any more
+            }
+        }
+        found.removeIf(
+                line -> !line.startsWith("catamaran-timer-" + address.replace(':', '-') + "\0"));
+        return found;
+    }
+
+    @Test
+    void theLatestRequestIsRepeatedUntilTheServerTakesIt() throws Exception {
+        assertThat(timer(60).set(request("replaced"))).isTrue();
+        timer(1).set(request("it's $(text)"));
+        await().atMost(Duration.ofSeconds(30)).until(() -> timerArguments().isEmpty());
+        assertThat(received)
+                .hasSize(2)
+                .containsOnly("PUT /nacos/switch?value=true Bearer it's $(text)");
+    }
+
+    @Test
+    void aTimerShowsNoTokenAndCanBeCancelled() throws Exception {
+        timer(60).set(request("s3cret"));
+        assertThat(timerArguments()).isNotEmpty().noneMatch(line -> line.contains("s3cret"));
+        timer(60).set("");
+        await().until(() -> timerArguments().isEmpty());
+        assertThat(received).isEmpty();
+    }
+}
