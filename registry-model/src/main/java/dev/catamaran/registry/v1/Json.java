@@ -75,10 +75,11 @@ final class Json {
         try (JsonParser parser = MAPPER.createParser(text)) {
             return JsonTree.read(parser, where);
         } catch (JacksonException e) {
+            if (e.getCause() instanceof NumberFormatException) {
+                // the reader's answer to an exponent that no decimal number can have
+                throw new DecodeException("has a number beyond all bounds", where, e);
+            }
             throw new DecodeException("not JSON: " + e.getOriginalMessage(), where, e);
-        } catch (NumberFormatException e) {
-            // the reader's answer to an exponent that no decimal number can have
-            throw new DecodeException("has a number beyond all bounds", where, e);
         }
     }
 
