@@ -1,8 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Waits until a started Nacos server would answer clients as its peers do. It calls itself ready
@@ -67,23 +70,29 @@ record CatchUp(Observer observer, Gate gate, String node) {
                 observer.agreement(Baseline.of(List.of(expected)), reading -> List.of());
         String what = node + " to hold the same records and instances as the others";
         if (!observer.poll(what, Duration.ZERO, agreement).isEmpty()) {
-            refreshEditedServices(expected);
+            rebuildLists(expected);
             gate.awaitAgreement(what, agreement);
         }
     }
 
-    /** Nacos 2.x does not rebuild a cached list when it loads the edits from a raft snapshot. */
-    private void refreshEditedServices(Inventory expected) {
-        List<ServiceKey> edited =
-                expected.registered().stream()
-                        .filter(Edits::isEdited)
-                        .map(InstanceRecord::service)
-                        .distinct()
-                        .toList();
+    /**
+     * A started server rebuilds a service's list only at its next change. Until then, Nacos 1.4
+     * lacks the persistent writes that it replayed, and Nacos 2.x the edits from a raft snapshot.
+     */
+    private void rebuildLists(Inventory expected) {
         try {
-            if (!edited.isEmpty() && observer.cluster().node(node).runsNacos2OrLater()) {
-                client().rebuildLists(node, edited);
-            }
+            Stream<ServiceKey> behind =
+                    observer.cluster().node(node).runsNacos2OrLater()
+                            ? expected.registered().stream()
+                                    .filter(Edits::isEdited)
+                                    .map(InstanceRecord::service)
+                            : Agreement.differences(
+                                            expected.records(),
+                                            observer.cluster().inventory(node).records(),
+                                            false)
+                                    .stream()
+                                    .map(Difference::service);
+            client().rebuildLists(node, behind.distinct().toList());
         } catch (IOException e) {
             // the comparison names whatever still differs
         }

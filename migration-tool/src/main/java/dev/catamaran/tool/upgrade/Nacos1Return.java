@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
-import dev.catamaran.tool.upgrade.plan.Baseline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.List;
  *
  * <p>Nacos 1.4 writes through its leaderless old raft until its peers have reported their versions.
  * Those writes fail, and a peer that forwarded one can pass the long error on with status 200. So
- * the server refuses writes with a short 503 until it has changed its raft and caught up.
+ * the server refuses writes with a short 503 until it has changed its raft .
  */
 record Nacos1Return(Observer observer, TrafficControl traffic, Fence fence, String node) {
 
@@ -30,8 +29,8 @@ record Nacos1Return(Observer observer, TrafficControl traffic, Fence fence, Stri
         if (!refuses) {
             return;
         }
-        // the write-back of a list that lacks the latest instances would delete them
-        Observer.Check agreement = observer.agreement(Baseline.EMPTY, reading -> List.of());
+        // Its lists may be behind until each service's next write, so they are not waited for here.
+        // A write reads the stored list through the raft, and so loses nothing.
         observer
                 .poll(
                         node + " to leave its old raft",
@@ -40,7 +39,7 @@ record Nacos1Return(Observer observer, TrafficControl traffic, Fence fence, Stri
                             // replaying the stored switches overwrites those in memory
                             client().refuseWrites(node, true);
                             return client().hasLeftOldRaft(node)
-                                    ? agreement.problems()
+                                    ? List.of()
                                     : List.of("it has not heard from all peers");
                         })
                 .stream()
@@ -49,7 +48,7 @@ record Nacos1Return(Observer observer, TrafficControl traffic, Fence fence, Stri
                         problem ->
                                 observer.log()
                                         .accept(
-                                                "  warning: %s takes writes before it was seen to catch up: %s"
+                                                "  warning: %s takes writes before it was seen to change its raft: %s"
                                                         .formatted(node, problem)));
         observer.retry(
                 node + " to take writes",

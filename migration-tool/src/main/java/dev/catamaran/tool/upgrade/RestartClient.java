@@ -60,7 +60,7 @@ public interface RestartClient {
     /** Lets the edits of those of these instances expire that the server no longer has. */
     void expireEditsOfEnded(String address, Collection<InstanceKey> instances) throws IOException;
 
-    /** Makes a server of 2.x or 3.x rebuild its cached lists of these services. */
+    /** Makes a Nacos server rebuild its cached lists of these services. */
     void rebuildLists(String address, List<ServiceKey> services) throws IOException;
 
     /** Sets weights and offline flags as an operator would. */

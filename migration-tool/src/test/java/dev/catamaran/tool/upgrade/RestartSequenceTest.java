@@ -3,9 +3,11 @@ package dev.catamaran.tool.upgrade;
 import static dev.catamaran.tool.upgrade.SwapTest.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Liveness;
 import java.util.List;
@@ -190,6 +192,22 @@ class RestartSequenceTest {
     void noLeaderIsTransferredWhileNacos203Runs() {
         Simulation old = SwapTest.cluster(1, "2.0.3", "2.5.1");
         assertEnds(old, old.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
+    void aReturningNacos14IsMadeToListTheWritesThatItMissed() {
+        Simulation staged = new Simulation(1);
+        staged.until = Optional.of("catamaran-1");
+        staged.upgrade();
+        staged.until = Optional.empty();
+        staged.cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-nacos1")) {
+                        staged.cluster.restarts.staleLists.put(
+                                what.substring(what.lastIndexOf(' ') + 1), RegistryTable.EMPTY);
+                    }
+                };
+        staged.assertEndsOn(Software.NACOS_1, staged.rollback(), "the rollback");
     }
 
     @Test

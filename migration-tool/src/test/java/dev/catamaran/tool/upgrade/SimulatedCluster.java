@@ -323,7 +323,12 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
         Set<String> listed = new HashSet<>(ephemeral);
         listed.removeAll(machine.hidden);
         Inventory inventory =
-                new Inventory(machine.records, false, listed, Set.of(), restarts.registered());
+                new Inventory(
+                        restarts.staleLists.getOrDefault(address, machine.records),
+                        false,
+                        listed,
+                        Set.of(),
+                        restarts.registered());
         if (random.nextInt(12) == 0) {
             clientWrites();
         }

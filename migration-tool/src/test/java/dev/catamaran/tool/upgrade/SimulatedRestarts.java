@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
@@ -40,6 +41,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     /** Servers of 2.0 that have started beside a later release, and replicate nothing to it. */
     final Set<String> lackingReports = new HashSet<>();
+
+    /** The records that a returned Nacos 1.4 shows until its services are written again. */
+    final Map<String, RegistryTable> staleLists = new HashMap<>();
 
     boolean hasFilter = true;
     boolean filterLocksOutDriver;
@@ -265,6 +269,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     @Override
     public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
         cluster.reach(address);
+        if (!refusingWrites.contains(address) && !services.isEmpty()) {
+            staleLists.remove(address);
+        }
     }
 
     @Override

@@ -187,7 +187,15 @@ record HttpRestartClient(
 
     @Override
     public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
-        new EditExpiry(server(address)).touch(services);
+        if (nodes.apply(address).read().runsNacos2OrLater()) {
+            new EditExpiry(server(address)).touch(services);
+            return;
+        }
+        for (ServiceKey service : services) {
+            // Nacos 1.x stores the list anew even if it lacks the instance
+            new Instances(server(address)::once)
+                    .deregister(Instances.plain(service, "127.0.3.1", 9, false, Map.of()));
+        }
     }
 
     @Override
