@@ -362,7 +362,7 @@ public final class Driver {
                 String moved = new Rebalance(sequence.drain()).run();
                 return gate.pass(step, allowedMissing) + moved;
             }
-            case RESTART -> new Restart(observer, job, gate, watcher, sequence, step).run();
+            case RESTART -> new RestartStep(observer, job, gate, watcher, sequence, step).run();
             case RESTORE -> new Restoration(observer, job, gate, sequence.fence(), step).run();
             // no gate: a cluster that would fail one is the reason to roll back
             case BACK_TO_MIRRORING -> {

@@ -12,7 +12,7 @@ import java.util.List;
  * Those writes fail, and a peer that forwarded one can pass the long error on with status 200. So
  * the server refuses writes with a short 503 until it has changed its raft .
  */
-record Nacos1Return(Observer observer, TrafficControl traffic, Fence fence, String node) {
+record Nacos1Return(Observer observer, TrafficControl traffic, ClientFence fence, String node) {
 
     private static final Duration LIMIT = TrafficControl.TIMEOUT.minusSeconds(5);
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** After a roll, the server that was replaced last has no gRPC clients, and Nacos moves none. */
-record Rebalance(Drain drain) {
+record Rebalance(ConnectionDrain drain) {
 
     /** Moves clients, and returns what the step's summary should add. */
     String run() throws IOException, StepFailedException, InterruptedException {

@@ -113,7 +113,7 @@ record Replacement(
             gate.awaitReady(step);
             observer.file().companion().ifPresent(companion -> reloadConfigs(companion.address()));
         }
-        sequence.admit(Server.of(to), node, step);
+        sequence.admit(ManagedServer.of(to), node, step);
         pause.endAndWatch();
     }
 
@@ -133,11 +133,11 @@ record Replacement(
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {
-        sequence.stop(Server.of(from), node);
+        sequence.stop(ManagedServer.of(from), node);
         for (CommandName between : step.whileStopped()) {
             job.once(between, node);
         }
-        sequence.start(Server.of(to), node);
+        sequence.start(ManagedServer.of(to), node);
     }
 
     /** Waits until the member is ready, or has waited too long for a snapshot to be under way. */
@@ -202,14 +202,14 @@ record Replacement(
         observer.log()
                 .accept("  the member has no records; asking the Nacos leader for a snapshot");
         watcher.unfollow();
-        job.stop(Server.of(to), node);
+        job.stop(ManagedServer.of(to), node);
         takeSnapshots("the Nacos leader", () -> observer.state().nacosLeader());
         // moves the log that the member has received aside
         job.once(CommandName.PREPARE_NACOS1, node);
         job.forget(
                 List.of(CommandName.STOP_CATAMARAN, CommandName.PREPARE_NACOS1, step.start()),
                 node);
-        sequence.start(Server.of(to), node);
+        sequence.start(ManagedServer.of(to), node);
     }
 
     /** Why no server may be stopped now. */

@@ -38,8 +38,8 @@ final class RestartSequence {
     private final Gate gate;
     private final Watcher watcher;
     private final TrafficControl traffic;
-    private final Fence fence;
-    private final Drain drain;
+    private final ClientFence fence;
+    private final ConnectionDrain drain;
     private Set<ConfigKey> configsBeforeStop = Set.of();
 
     RestartSequence(Gate gate, Watcher watcher, TrafficControl traffic) {
@@ -48,20 +48,20 @@ final class RestartSequence {
         this.gate = gate;
         this.watcher = watcher;
         this.traffic = traffic;
-        this.fence = new Fence(observer, traffic);
+        this.fence = new ClientFence(observer, traffic);
         this.drain =
-                new Drain(
+                new ConnectionDrain(
                         observer,
                         watcher,
                         new PushHold(observer, job, traffic),
                         gate.accepted().contains(Edits.CHANGED));
     }
 
-    Fence fence() {
+    ClientFence fence() {
         return fence;
     }
 
-    Drain drain() {
+    ConnectionDrain drain() {
         return drain;
     }
 
@@ -75,7 +75,7 @@ final class RestartSequence {
     }
 
     /** Moves leaders and clients off a server, and stops it. */
-    void stop(Server server, String node)
+    void stop(ManagedServer server, String node)
             throws IOException, StepFailedException, InterruptedException {
         job.once(CommandName.BEFORE_NODE, node);
         if (isCluster() && !job.hasRun(server.stop(), node)) {
@@ -170,7 +170,7 @@ final class RestartSequence {
     }
 
     /** Starts a server out of its clients' reach, and waits for its first answer. */
-    void start(Server server, String node)
+    void start(ManagedServer server, String node)
             throws IOException, StepFailedException, InterruptedException {
         Observer.Check answers = job.answersAs(server, node);
         if (server.isMember()) {
@@ -188,7 +188,7 @@ final class RestartSequence {
     /**
      * Lets clients reach a started server once it serves correctly, and waits for the settle time.
      */
-    void admit(Server server, String node, Step step)
+    void admit(ManagedServer server, String node, Step step)
             throws IOException, StepFailedException, InterruptedException {
         boolean joins = isCluster() && !server.isMember();
         watcher.follow(server.start(), node);

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * and a leader that lacks the last writes undoes them. So the leader stops last, and every home
  * gets its records before any server starts.
  */
-record Restoration(Observer observer, RunningJob job, Gate gate, Fence fence, Step step) {
+record Restoration(Observer observer, RunningJob job, Gate gate, ClientFence fence, Step step) {
 
     private static final String SOURCE = "source";
     private static final String STOPPED = "all stopped";
@@ -46,7 +46,7 @@ record Restoration(Observer observer, RunningJob job, Gate gate, Fence fence, St
             }
             job.once(CommandName.PREPARE_NACOS1, node);
         }
-        Server nacos = Server.of(Software.NACOS_1);
+        ManagedServer nacos = ManagedServer.of(Software.NACOS_1);
 
         for (String node : nodes) {
             // until all have changed their raft, Nacos 1.4 can acknowledge a write that failed
@@ -150,7 +150,7 @@ record Restoration(Observer observer, RunningJob job, Gate gate, Fence fence, St
             }
             String next =
                     left.stream().filter(node -> !node.equals(source)).findFirst().orElse(source);
-            job.stop(Server.of(Software.CATAMARAN), next);
+            job.stop(ManagedServer.of(Software.CATAMARAN), next);
         }
     }
 

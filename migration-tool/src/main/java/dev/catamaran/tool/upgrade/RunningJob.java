@@ -125,7 +125,7 @@ final class RunningJob {
     }
 
     /** Stops a server, and waits until it no longer answers. */
-    void stop(Server server, String address)
+    void stop(ManagedServer server, String address)
             throws IOException, StepFailedException, InterruptedException {
         CommandName name = server.stop();
         if (!hasRun(name, address)) {
@@ -208,7 +208,7 @@ final class RunningJob {
     }
 
     /** A check that this server answers at an address. */
-    Observer.Check answersAs(Server server, String address) {
+    Observer.Check answersAs(ManagedServer server, String address) {
         return () -> {
             NodeState node = observer.cluster().node(address);
             if (server.runs().test(node)) {

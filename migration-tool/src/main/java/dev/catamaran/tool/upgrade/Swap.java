@@ -35,28 +35,28 @@ record Swap(
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
 
-    private Server old() {
+    private ManagedServer old() {
         String release = job.mark(JobProgress.FROM).orElse(step.from());
-        return new Server(
+        return new ManagedServer(
                 release.isEmpty() ? "the old server" : "Nacos " + release,
                 node -> node.runsBefore(step.to()),
                 CommandName.START_OLD,
                 CommandName.STOP_OLD);
     }
 
-    private Server next() {
-        return new Server(
+    private ManagedServer next() {
+        return new ManagedServer(
                 "Nacos " + step.to(),
                 node -> node.runsAtLeast(step.to()),
                 CommandName.START_NEW,
                 CommandName.STOP_NEW);
     }
 
-    private Server leaving() {
+    private ManagedServer leaving() {
         return step.swapsForward() ? old() : next();
     }
 
-    private Server coming() {
+    private ManagedServer coming() {
         return step.swapsForward() ? next() : old();
     }
 
@@ -142,7 +142,7 @@ record Swap(
         return summary;
     }
 
-    private void admit(Server server, String node)
+    private void admit(ManagedServer server, String node)
             throws IOException, StepFailedException, InterruptedException {
         sequence.admit(server, node, step);
         if (!isSingle()) {

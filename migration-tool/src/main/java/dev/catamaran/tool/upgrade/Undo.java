@@ -90,8 +90,8 @@ record Undo(
         boolean toNacos1 = step.kind() == Step.Kind.CATAMARAN;
         Software old = toNacos1 ? Software.NACOS_1 : Software.CATAMARAN;
         Software harmful = toNacos1 ? Software.CATAMARAN : Software.NACOS_2;
-        CommandName stop = Server.of(harmful).stop();
-        CommandName start = Server.of(old).start();
+        CommandName stop = ManagedServer.of(harmful).stop();
+        CommandName start = ManagedServer.of(old).start();
         Optional<String> obstacle = UndoPlan.obstacle(observer.state(), node, harmful);
         if (obstacle.isPresent() && !job.hasRun(stop, node)) {
             return new Result(false, "The step was not undone: " + obstacle.get() + ".");
@@ -104,7 +104,7 @@ record Undo(
         } else {
             pause.beginIfPossible();
         }
-        sequence.stop(Server.of(harmful), node);
+        sequence.stop(ManagedServer.of(harmful), node);
         Optional<String> noReturn =
                 job.hasBegun(start, node)
                         ? Optional.empty()
@@ -125,8 +125,8 @@ record Undo(
         } else if (!job.hasBegun(start, node) && !UndoPlan.mustLead(observer.state())) {
             job.once(CommandName.PREPARE_NACOS1, node);
         }
-        sequence.start(Server.of(old), node);
-        sequence.admit(Server.of(old), node, step);
+        sequence.start(ManagedServer.of(old), node);
+        sequence.admit(ManagedServer.of(old), node, step);
         pause.end();
         if (toNacos1) {
             gate.routeConfigWrites(false);

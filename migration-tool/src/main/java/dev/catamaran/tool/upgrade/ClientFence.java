@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps callers away from servers for as long as this process lives: the platform's rules expire
  * unless they are renewed. A fence that cannot be had costs a warning, never the step.
  */
-final class Fence {
+final class ClientFence {
 
     private static final Duration RENEWAL = TrafficControl.TIMEOUT.dividedBy(4);
 
@@ -26,7 +26,7 @@ final class Fence {
     private final Map<String, Access> restricted = new ConcurrentHashMap<>();
     private @Nullable Runnable stopRenewing;
 
-    Fence(Observer observer, TrafficControl traffic) {
+    ClientFence(Observer observer, TrafficControl traffic) {
         this.observer = observer;
         this.traffic = traffic;
     }

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * with its connection, and the client needs some seconds to register them again. So pushes are held
  * from {@link #begin} to {@link #finish}, which also keeps the edits of those instances.
  */
-final class Drain {
+final class ConnectionDrain {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
     private static final Duration MOVE_LIMIT = Duration.ofSeconds(8);
@@ -45,7 +45,7 @@ final class Drain {
     private Runnable stopWatchdog = () -> {};
     private long heldSinceMs;
 
-    Drain(Observer observer, Watcher watcher, PushHold hold, boolean mayLoseEdits) {
+    ConnectionDrain(Observer observer, Watcher watcher, PushHold hold, boolean mayLoseEdits) {
         this.observer = observer;
         this.watcher = watcher;
         this.hold = hold;

@@ -10,26 +10,26 @@ import java.util.function.Predicate;
  *
  * @param runs whether this server is the one that answers at a node
  */
-record Server(String title, Predicate<NodeState> runs, CommandName start, CommandName stop) {
+record ManagedServer(String title, Predicate<NodeState> runs, CommandName start, CommandName stop) {
 
     /** One of the three servers of the staged way. */
-    static Server of(Software software) {
+    static ManagedServer of(Software software) {
         Predicate<NodeState> runs = node -> node.runs(software);
         return switch (software) {
             case NACOS_1 ->
-                    new Server(
+                    new ManagedServer(
                             software.title(),
                             runs,
                             CommandName.START_NACOS1,
                             CommandName.STOP_NACOS1);
             case CATAMARAN ->
-                    new Server(
+                    new ManagedServer(
                             software.title(),
                             runs,
                             CommandName.START_CATAMARAN,
                             CommandName.STOP_CATAMARAN);
             case NACOS_2 ->
-                    new Server(
+                    new ManagedServer(
                             software.title(),
                             runs,
                             CommandName.START_NACOS2,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Restarts one server in the release that it runs. It can be entered again at any point. */
-record Restart(
+record RestartStep(
         Observer observer,
         RunningJob job,
         Gate gate,
@@ -21,8 +21,8 @@ record Restart(
     /** Marks that the server did not come back as it should. */
     private static final String FAILED = "failed";
 
-    private static final Server SERVER =
-            new Server(
+    private static final ManagedServer SERVER =
+            new ManagedServer(
                     "Nacos",
                     NodeState::runsNacos2OrLater,
                     CommandName.START_SAME,
