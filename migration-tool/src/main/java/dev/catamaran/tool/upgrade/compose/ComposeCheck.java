@@ -83,7 +83,17 @@ final class ComposeCheck {
         findings.addAll(ComposeFindings.ofEngine(containers));
         if (isUsable(compose.image())) {
             try {
-                Docker.shellIn(compose.image()).text("catamaran --version");
+                // an earlier image would hand the raft logs to the target without rebuilding them
+                if (!Docker.shellIn(compose.image())
+                        .text("catamaran upgrade home --help")
+                        .contains("rebuild-logs")) {
+                    add(
+                            "",
+                            "image",
+                            compose.image()
+                                    + " holds an earlier Catamaran, which cannot rebuild raft logs",
+                            "build the image again from the release of this driver");
+                }
             } catch (IOException e) {
                 add(
                         "",
