@@ -49,6 +49,7 @@ public final class UpstreamWatch implements Supplier<Routing> {
     private final List<Consumer<Routing>> listeners = new CopyOnWriteArrayList<>();
     private volatile Routing routing = Routing.UNKNOWN;
     private boolean prefersCompanions;
+    private String avoided = "";
     private long rounds;
 
     private static final class Health {
@@ -94,7 +95,20 @@ public final class UpstreamWatch implements Supplier<Routing> {
         update();
     }
 
-    synchronized void probeAll(Executor thread) {
+    /**
+ * Relays nothing to this Nacos member while another server is up. A starting Nacos answers the probe
+ * before its configs are current. An empty address ends the order.
+ */
+public synchronized void avoid(String address) {
+    avoided = address;
+    update();
+}
+
+public synchronized String avoided() {
+    return avoided;
+}
+
+synchronized void probeAll(Executor thread) {
         rounds++;
         update();
         for (Upstream server : routing.servers()) {
@@ -161,7 +175,10 @@ public final class UpstreamWatch implements Supplier<Routing> {
         prefersCompanions &= servers.values().stream().anyMatch(server -> !server.hasGrpc());
         // each member prefers another server, and keeps to it while it is up
         List<Upstream> preferred = new ArrayList<>(servers.values());
-        Collections.rotate(preferred, members.addresses().indexOf(members.self()));
+        if (preferred.stream().anyMatch(one -> one.isUp() && !one.address().equals(avoided))) {
+ preferred.replaceAll(one -> one.member() && one.address().equals(avoided) ? new Upstream(one.base(), true, one.hasGrpc(), Upstream.State.STARTING) : one);
+}
+Collections.rotate(preferred, members.addresses().indexOf(members.self()));
         Routing next =
                 new Routing(
                         preferred,

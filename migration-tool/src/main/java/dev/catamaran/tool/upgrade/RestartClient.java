@@ -23,7 +23,10 @@ public interface RestartClient {
      */
     List<String> introducePeers(String address, List<String> peers) throws IOException;
 
-    void transferLeader(String address, String group, String successor) throws IOException;
+    /** Has a member relay no config call to this server; an empty one ends that. */
+void avoidUpstream(String member, String server) throws IOException;
+
+void transferLeader(String address, String group, String successor) throws IOException;
 
     /** The ids of the gRPC connections that clients have to a server. */
     List<String> connections(String address) throws IOException;

@@ -179,7 +179,8 @@ final class RestartSequence {
         } else if (isCluster()) {
             fence.restrict(node, server.isNacos1() ? Access.DRIVER : Access.PEERS);
         }
-        job.start(server.start(), server.stop(), node, answers);
+        if (server.start() == CommandName.START_NACOS2) { avoidUpstream(node); }
+job.start(server.start(), server.stop(), node, answers);
         fence.renew();
         watcher.follow(server.start(), node);
         job.awaitStart(server.start(), node, answers);
@@ -227,7 +228,8 @@ final class RestartSequence {
             }
             gate.requireFingerprint();
         }
-        if (joins) {
+        if (step.kind() == Step.Kind.NACOS2) { avoidUpstream(""); }
+if (joins) {
             fence.open(node);
         }
         gate.settle(step, readySinceMs);
@@ -260,7 +262,17 @@ final class RestartSequence {
                 });
     }
 
-    /** The reload matters to clients that no fence keeps away. */
+    /** The fence admits members, which would relay their clients' config reads through it. */
+private void avoidUpstream(String server) throws StepFailedException, InterruptedException {
+ if (observer.file().hasConfigs()) {
+ observer.await("the members to change their config upstream", () -> {
+  for (String member : observer.state().running(Software.CATAMARAN)) { observer.cluster().restarts().avoidUpstream(member, server); }
+  return List.of();
+ });
+ }
+}
+
+/** The reload matters to clients that no fence keeps away. */
     private void helpStartingServer(String node, ExpiryPause pause) {
         try {
             if (observer.file().hasConfigs()) {

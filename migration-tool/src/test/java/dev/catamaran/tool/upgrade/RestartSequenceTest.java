@@ -77,6 +77,21 @@ class RestartSequenceTest {
     }
 
     @Test
+void membersRelayToNoServerWhoseConfigsAreBehind() {
+ Simulation staged = new Simulation(1);
+ SimulatedRestarts restarts = staged.cluster.restarts;
+ staged.cluster.hook = what -> {
+  for (Machine server : staged.cluster.machines) {
+   if (restarts.servesOldConfigs(server.address)) {
+     assertThat(staged.cluster.machines).filteredOn(one -> one.process == Software.CATAMARAN).allMatch(one -> server.address.equals(restarts.avoided.get(one.address)));
+   }
+  }
+ };
+ staged.assertEndsOn(Software.NACOS_2, staged.upgrade(), "the hand-over");
+ assertThat(restarts.avoided.values()).containsOnly("");
+}
+
+@Test
     void aRollGoesOnWithoutAFilter() {
         cluster.restarts.hasFilter = false;
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");

@@ -45,7 +45,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     /** The records that a returned Nacos 1.4 shows until its services are written again. */
     final Map<String, RegistryTable> staleLists = new HashMap<>();
 
-    boolean hasFilter = true;
+    /** The Nacos server to which each member relays nothing. */
+final Map<String, String> avoided = new HashMap<>();
+
+boolean hasFilter = true;
     boolean filterLocksOutDriver;
     boolean grpcIsBlocked;
     boolean clientsIgnoreMoves;
@@ -184,6 +187,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
+public void avoidUpstream(String member, String server) throws IOException { avoided.put(cluster.reach(member).address, server); }
+
+@Override
     public void transferLeader(String address, String group, String successor) throws IOException {
         cluster.forbid(anyAcknowledgesRefusals(), "a former leader's refusal was acknowledged");
         cluster.leader = cluster.reach(successor);

@@ -35,14 +35,14 @@ final class UpstreamController {
     private final UpstreamWatch upstreams;
     private final AuditDesk audit;
 
-    private record Order(@Nullable String writes) {}
+    private record Order(@Nullable String writes, @Nullable String avoid) {}
 
     /**
      * The routing in force.
      *
      * @param writesTo the servers that take config writes now, in the order of preference
      */
-    private record State(String writes, List<String> writesTo) {}
+    private record State(String writes, List<String> writesTo, String avoid) {}
 
     UpstreamController(UpstreamWatch upstreams, AuditDesk audit) {
         this.audit = audit;
@@ -55,13 +55,14 @@ final class UpstreamController {
         State state =
                 new State(
                         routing.prefersCompanions() ? COMPANION : AUTO,
-                        routing.forWrites().stream().map(Upstream::address).toList());
+                        routing.forWrites().stream().map(Upstream::address).toList(), upstreams.avoided());
         return Responses.json(OpsAnswer.OK, JsonMapper.shared().writeValueAsString(state));
     }
 
     @PostMapping
     ResponseEntity<String> order(HttpServletRequest request) throws IOException {
-        Optional<String> writes = writes(request.getInputStream().readNBytes(MAX_BODY));
+        Optional<Order> order = parse(request.getInputStream().readNBytes(MAX_BODY));
+Optional<String> writes = order.map(Order::writes).filter(List.of(COMPANION, AUTO)::contains);
         if (writes.isEmpty()) {
             return Responses.json(
                     OpsAnswer.ILLEGAL,
@@ -83,20 +84,18 @@ final class UpstreamController {
                                             + " catamaran.config.upstream")
                             .toString());
         }
-        upstreams.preferCompanions(companion);
+        String avoid = order.map(Order::avoid).orElse("");
+upstreams.preferCompanions(companion);
+upstreams.avoid(avoid);
         audit.tell(
                 AuditNote.Kind.ORDER,
                 Optional.of(Callers.of(request)),
                 "route this member's configuration calls",
-                Map.of("writes", writes.get()));
+                avoid.isEmpty() ? Map.of("writes", writes.get()) : Map.of("writes", writes.get(), "avoid", avoid));
         return show();
     }
 
-    private static Optional<String> writes(byte[] body) {
-        try {
-            return Optional.ofNullable(JsonMapper.shared().readValue(body, Order.class))
-                    .map(Order::writes)
-                    .filter(List.of(COMPANION, AUTO)::contains);
+    private static Optional<Order> parse(byte[] body) { try { return Optional.ofNullable(JsonMapper.shared().readValue(body, Order.class));
         } catch (JacksonException malformed) {
             return Optional.empty();
         }

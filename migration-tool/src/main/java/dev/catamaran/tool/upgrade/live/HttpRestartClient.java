@@ -93,6 +93,11 @@ record HttpRestartClient(
     }
 
     @Override
+public void avoidUpstream(String member, String server) throws IOException {
+ nodes.apply(member).admin().post("/upstream", Map.of("writes", "auto", "avoid", server));
+}
+
+@Override
     public void transferLeader(String address, String group, String successor) throws IOException {
         Member member = Member.parse(successor).orElseThrow();
         nodes.apply(address)
