@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import dev.catamaran.tool.upgrade.plan.ClusterState;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
@@ -37,7 +38,9 @@ final class ComposeCheck {
     private final List<String> notes = new ArrayList<>();
     private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
 
-    /** The containers are all those of the engine. */
+    private boolean rebuildsLogs = true;
+
+/** The containers are all those of the engine. */
     ComposeCheck(Compose compose, ComposeModel model, List<Container> containers) {
         this.compose = compose;
         this.model = model;
@@ -83,17 +86,7 @@ final class ComposeCheck {
         findings.addAll(ComposeFindings.ofEngine(containers));
         if (isUsable(compose.image())) {
             try {
-                // an earlier image would hand the raft logs to the target without rebuilding them
-                if (!Docker.shellIn(compose.image())
-                        .text("catamaran upgrade home --help")
-                        .contains("rebuild-logs")) {
-                    add(
-                            "",
-                            "image",
-                            compose.image()
-                                    + " holds an earlier Catamaran, which cannot rebuild raft logs",
-                            "build the image again from the release of this driver");
-                }
+                rebuildsLogs = rebuildsLogs(compose.image());
             } catch (IOException e) {
                 add(
                         "",
@@ -123,7 +116,19 @@ final class ComposeCheck {
                 .filter(all -> releases.size() == images.size());
     }
 
-    /** Whether a service runs the image of the operator's files. */
+    /** Images of earlier Catamaran releases do not, and existing upgrade files name them. */
+static boolean rebuildsLogs(String image) throws IOException, InterruptedException {
+ return Docker.shellIn(image).text("catamaran upgrade home --help").contains("rebuild-logs");
+}
+
+/** Refuses such an image for a roll that needs the rebuild. Those releases refused that roll too. */
+void roll(ClusterState cluster, ReleaseImages images) {
+ if (!rebuildsLogs && !cluster.where(node -> node.release().filter(images::needRebuiltLogs).isPresent()).isEmpty()) {
+  add("", "image", compose.image() + " holds an earlier Catamaran, which cannot rebuild raft logs", "build the image again from the release of this driver");
+ }
+}
+
+/** Whether a service runs the image of the operator's files. */
     boolean runsOwnImage(String service) {
         String image = model.service(service).path("image").asString("");
         return containers.stream()

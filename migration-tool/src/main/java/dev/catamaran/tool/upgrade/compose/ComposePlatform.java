@@ -133,6 +133,7 @@ public final class ComposePlatform implements Platform {
         ComposeCheck check = new ComposeCheck(compose, model, Docker.containers());
         Optional<ReleaseImages> images = check.engineAndImages(file.way(), file.via());
         images.ifPresent(read -> releases = read);
+if (file.way() == Way.ROLLING) { images.ifPresent(read -> check.roll(cluster, read)); }
         List<String> old =
                 isStaged()
                         ? cluster.running(Software.NACOS_1)
@@ -303,7 +304,10 @@ public final class ComposePlatform implements Platform {
                     }
                 }
                 case START_CATAMARAN -> start(Stage.CATAMARAN);
-                case PREPARE_NACOS2 -> onHome("rebuild-logs");
+                case PREPARE_NACOS2 -> {
+if (ComposeCheck.rebuildsLogs(compose.image())) { onHome("rebuild-logs"); } else {
+ log.accept("  warning: %s holds an earlier Catamaran, so Nacos 2.x gets the raft logs as they are. Build the image again to have them rebuilt".formatted(compose.image()));
+}}
                 case START_NACOS2 -> start(Stage.NACOS2);
                 case PACK_RECORDS -> onHome("pack");
                 case UNPACK_RECORDS -> onHome("unpack");

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
+import java.util.stream.IntStream;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
@@ -51,7 +52,13 @@ public record ReleaseImages(Map<String, String> releases) {
         return versions().get(releases.size() - 1);
     }
 
-    /** The value for {@code schema --to}. */
+    /** Whether a roll from this release through these images must rebuild its raft logs. */
+public boolean needRebuiltLogs(MemberVersion from) {
+ List<MemberVersion> way = Stream.concat(Stream.of(from), versions().stream().map(NacosReleases::version).filter(one -> one.compareTo(from) > 0).sorted()).toList();
+ return IntStream.range(1, way.size()).anyMatch(i -> NacosReleases.needsRebuiltLogs(way.get(i - 1), way.get(i)));
+}
+
+/** The value for {@code schema --to}. */
     public String schemaVersion() {
         return NacosReleases.schemaVersion(NacosReleases.version(target()));
     }
