@@ -233,6 +233,8 @@ boot() {
 start_nacos() {
     local ssh=(run ssh -n -F "$dir/ssh_config" "$NET.1$1")
     wait_for 120 "sshd of host $1" "${ssh[@]}" true
+    # these processes only age the logs, and end before the test begins
+    [ "$aged" = no ] || on "$1" systemctl set-environment 'JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1 -Xverify:none'
     if [ "$start" = unit ]; then
         "${ssh[@]}" sudo systemctl enable --quiet --now nacos
     else
@@ -318,16 +320,23 @@ age() {
         wait_for 60 "an edit" call PUT ns/service -d "serviceName=aged&protectThreshold=0.$round"
         for n in $HOSTS; do wait_for 60 "a snapshot on host $n" snapshot "$n"; done
     done
-    for n in $HOSTS; do on "$n" systemctl stop --no-block nacos; done
+    # One at a time: Nacos 2.0 falls back to its 1.x store if a peer of unknown version is down.
     for n in $HOSTS; do
+        on "$n" systemctl unset-environment JAVA_TOOL_OPTIONS
+        on "$n" systemctl stop --no-block nacos
+        # it closes its raft at once, and then waits half a minute for idle thread pools
+        sleep 3
+        on "$n" systemctl kill --signal=KILL nacos || true
         on "$n" systemctl stop nacos
-        rm -r "$dir/host$n/root/opt/nacos/logs"
-        # Nacos 2.0 falls back to the 1.x store if a peer is late. It then waits for every peer's
-        # readyToUpgrade, which one that started with this file never reports.
-        rm -f "$dir/host$n/root/opt/nacos/data/upgrade.state"
+        on "$n" systemctl start nacos
+        wait_for 600 "host $n to know its peers" knows_peers "$n"
     done
-    start_servers "$nacos"
     await_2x_store
+}
+
+knows_peers() {
+    [ "$(run curl --noproxy '*' -fsm 5 -H "Authorization: Bearer $token" "http://$NET.1$1:8848/nacos/v1/core/cluster/nodes" |
+        grep -oE '"version"|"state":"UP"' | wc -l)" = 6 ]
 }
 
 up() {
