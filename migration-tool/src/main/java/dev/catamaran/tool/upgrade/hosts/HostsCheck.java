@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
@@ -58,59 +59,14 @@ record HostsCheck(
         Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
         String salt = UUID.randomUUID().toString();
-        for (RemoteHost node : nodes) {
-            String address = node.host().address();
-            log.accept("  checking " + address);
-            try {
-                Output output =
-                        node.ask(
-                                Stream.concat(Stream.of("facts"), releases.stream())
-                                        .toArray(String[]::new));
-                if (output.exitCode() != 0) {
-                    findings.add(unreachable(address, node.host().ssh(), output));
-                    continue;
-                }
-                Facts facts = Facts.parse(output.out());
-                NodeState state = cluster.node(address);
-                List<Finding> access =
-                        HostFindings.ofAccess(
-                                node.host(),
-                                facts,
-                                staged
-                                        ? state.runs(Software.NACOS_1)
-                                        : state.release().isPresent()
-                                                && !releases.isEmpty()
-                                                && !releases.contains(state.version()));
-                findings.addAll(access);
-                if (access.isEmpty() && !releases.isEmpty()) {
-                    node.install(facts, archive, log);
-                    for (Map.Entry<String, Path> hop : hops.entrySet()) {
-                        node.installHop(facts, hop.getKey(), hop.getValue(), log);
-                    }
-                    NodeSettings read =
-                            answer(
-                                    node.ask("settings", "--salt", salt, "--json"),
-                                    NodeSettings.class);
-                    settings.put(address, read);
-                    reached.put(node, facts);
-                    if (Boolean.TRUE.equals(read.derby())) {
-                        continue;
-                    }
-                    answer(node.ask("schema-check"), SchemaAnswer.class).findings().stream()
-                            .filter(NodeSettings.Problem::isObstacle)
-                            .forEach(problem -> findings.add(problem.at(address)));
-                }
-            } catch (IOException e) {
-                findings.add(
-                        new Finding(
-                                address,
-                                "node-unusable",
-                                String.valueOf(e.getMessage()),
-                                "repair that; if it concerns Java, install Java 17 there and name"
-                                        + " it as java"));
-            }
-        }
-        int connections =
+        for (NodeResult result : Concurrently.map(nodes, node -> check(node, cluster, releases, hops, salt))) {
+ findings.addAll(result.findings());
+ result.settings().ifPresent(read -> {
+   settings.put(result.node().host().address(), read);
+   reached.put(result.node(), result.facts());
+ });
+}
+int connections =
                 reached.values().stream().mapToInt(facts -> facts.number("connections")).sum();
         int heapMb = staged ? HostFindings.memberHeapMb(connections, nodes.size(), instances) : 0;
         reached.forEach(
@@ -130,7 +86,41 @@ record HostsCheck(
                 .and(CheckResult.ofReleases(releases));
     }
 
-    static Finding unreachable(String address, String destination, Output output) {
+    /** What one host has shown. It has no settings if the check ended before they were read. */
+private record NodeResult(RemoteHost node, Facts facts, Optional<NodeSettings> settings, List<Finding> findings) {}
+
+private NodeResult check(RemoteHost node, ClusterState cluster, List<String> releases, Map<String, Path> hops, String salt) throws InterruptedException {
+ String address = node.host().address();
+ log.accept("  checking " + address);
+ List<Finding> findings = new ArrayList<>();
+ Facts facts = Facts.parse("");
+ Optional<NodeSettings> settings = Optional.empty();
+ try {
+  Output output = node.ask(Stream.concat(Stream.of("facts"), releases.stream()).toArray(String[]::new));
+  facts = Facts.parse(output.out());
+  NodeState state = cluster.node(address);
+  boolean runsOldRelease = node.file().way() == Way.STAGED ? state.runs(Software.NACOS_1) : state.release().isPresent() && !releases.isEmpty() && !releases.contains(state.version());
+  findings.addAll(output.exitCode() == 0 ? HostFindings.ofAccess(node.host(), facts, runsOldRelease) : List.of(unreachable(address, node.host().ssh(), output)));
+  if (findings.isEmpty() && !releases.isEmpty()) {
+   node.install(facts, archive, log);
+   for (Map.Entry<String, Path> hop : hops.entrySet()) { node.installHop(facts, hop.getKey(), hop.getValue(), log); }
+   settings = Optional.of(answer(node.ask("settings", "--salt", salt, "--json"), NodeSettings.class));
+   if (!Boolean.TRUE.equals(settings.get().derby())) {
+    schemaFindings(node).stream().filter(NodeSettings.Problem::isObstacle).forEach(problem -> findings.add(problem.at(address)));
+   }
+  }
+ } catch (IOException e) {
+  findings.add(new Finding(address, "node-unusable", String.valueOf(e.getMessage()), "repair that; if it concerns Java, install Java 17 there and name it as java"));
+ }
+ return new NodeResult(node, facts, settings, findings);
+}
+
+/** One node at a time, since all try their rights in the same database. */
+private synchronized List<NodeSettings.Problem> schemaFindings(RemoteHost node) throws IOException, InterruptedException {
+ return answer(node.ask("schema-check"), SchemaAnswer.class).findings();
+}
+
+static Finding unreachable(String address, String destination, Output output) {
         return new Finding(
                 address,
                 "ssh",

@@ -57,7 +57,7 @@ record Ssh(Optional<Path> config) {
         return new Call(
                 command(
                         destination,
-                        "bash -c 'eval \"$(dd bs=1 count=%d 2>/dev/null)\"' catamaran-%s"
+                        "bash -c 'eval \"$(dd bs=%d count=1 iflag=fullblock 2>/dev/null)\"' catamaran-%s"
                                 .formatted(script.length, action.get(0))),
                 script);
     }
@@ -73,7 +73,8 @@ record Ssh(Optional<Path> config) {
                 List.of("BatchMode=yes", "ConnectTimeout=10", "ServerAliveInterval=10")) {
             command.addAll(List.of("-o", option));
         }
-        command.addAll(List.of("--", destination, remote));
+        command.addAll(SharedConnections.options(config + " " + destination));
+command.addAll(List.of("--", destination, remote));
         return command;
     }
 
