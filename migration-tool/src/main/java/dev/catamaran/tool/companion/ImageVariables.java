@@ -153,7 +153,7 @@ public final class ImageVariables {
         SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
         settings.put("server.port", port());
         if (nacos3) {
-            Nacos3Settings.convert(settings);
+            Nacos3Settings.convert(settings, derived.carried().properties());
         }
         VARIABLE_OF_KEY.forEach(
                 (key, variable) ->

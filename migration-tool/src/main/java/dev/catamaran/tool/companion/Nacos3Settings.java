@@ -16,16 +16,21 @@ public final class Nacos3Settings {
 
     private Nacos3Settings() {}
 
-    /** Changes settings that have {@code server.port}. */
-    static void convert(Map<String, String> settings) {
+    /**
+ * Changes settings that have {@code server.port}.
+ *
+ * @param own the entries that the operator has set
+ */
+static void convert(Map<String, String> settings, Map<String, String> own) {
         // 3.x runs the console as a second web server, which would take the old keys too
         settings.put(PORT, requireNonNull(settings.remove("server.port")));
         String path = requireNonNull(settings.remove(CompanionSettings.CONTEXT_PATH));
         settings.put(CONTEXT_PATH, path);
         settings.put("nacos.console.remote.server.context-path", path);
         for (String api : List.of("admin", "console")) {
-            settings.put(
-                    AUTH + api + ".enabled", requireNonNull(settings.get(NacosProperties.LOGINS)));
+            // a reference, so that turning logins on later closes these too
+String key = AUTH + api + ".enabled";
+settings.put(key, own.getOrDefault(key, "${" + NacosProperties.LOGINS + "}"));
             // operators' scripts, and the 2.x servers during the roll, call the old routes
             settings.putIfAbsent("nacos.core.api.compatibility." + api + ".enabled", "true");
         }

@@ -69,7 +69,7 @@ public final class SuccessorSettings {
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
         if (nacos.version().major() >= 3) {
-            Nacos3Settings.convert(settings);
+            Nacos3Settings.convert(settings, derived.carried().properties());
         }
         Properties properties = new Properties();
         properties.putAll(settings);

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.stream.Collectors;
+import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -26,7 +28,10 @@ public final class Admission {
      */
     public record Unfinished(String id, JobProgress progress) {}
 
-    private final Observer observer;
+    /** The mark by which the check hands its security notes to the first step, one in each line. */
+static final String EXPOSURES = "exposures";
+
+private final Observer observer;
     private final Optional<Unfinished> unfinished;
     private final boolean takeOver;
 
@@ -74,7 +79,8 @@ public final class Admission {
                         ? Planner.upgrade(cluster, observer.file())
                         : SwapPlanner.upgrade(
                                 cluster, way, result, way == Way.ROLLING && writesTwice());
-        return JobProgress.of(false, steps, paused());
+String exposures = result.notes().stream().filter(note -> note.contains(Exposures.PREFIX)).collect(Collectors.joining("\n"));
+return JobProgress.of(false, steps, paused()).withMarks(marks -> marks.put(EXPOSURES, exposures));
     }
 
     private void refuseUnfinishedRestart() throws StepFailedException {

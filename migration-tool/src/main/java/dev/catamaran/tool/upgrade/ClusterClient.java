@@ -85,4 +85,6 @@ public interface ClusterClient {
 
     /** The applications that these nodes know of, from a sample of services and configs. */
     List<Client> clients(List<String> nodes) throws IOException;
+
+ContentClient content();
 }

@@ -384,7 +384,8 @@ public final class Driver {
 
     private void preflight(Step step)
             throws IOException, StepFailedException, InterruptedException {
-        // a restart needs nothing installed on the nodes
+        job.mark(Admission.EXPOSURES).stream().flatMap(String::lines).forEach(note -> watcher.record(Event.Kind.EXPOSURE, note));
+// a restart needs nothing installed on the nodes
         for (String node : job.progress().restarts() ? List.<String>of() : file.addresses()) {
             job.once(CommandName.CHECK_NODE, node);
         }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.Content;
+import java.util.Optional;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
@@ -36,4 +38,9 @@ public interface JobStore {
     void saveCarried(RegistryTable records, String source) throws IOException;
 
     RegistryTable carried() throws IOException;
+
+void saveContent(Content content) throws IOException;
+
+/** The last one saved; none before the first gate, and in jobs of earlier releases. */
+Optional<Content> content() throws IOException;
 }

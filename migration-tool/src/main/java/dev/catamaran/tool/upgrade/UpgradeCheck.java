@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -95,8 +96,11 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                         .map(all -> all.ephemeral().size() + all.records().instanceCount())
                         .orElse(0);
         List<String> notes = inventory.map(UpgradeCheck::parameterCheckNote).orElse(List.of());
-        CheckResult result =
-                new CheckResult(findings, notes).and(platform.check(cluster, instances, accepted));
+        StoreCheck store = new StoreCheck(observer, accepted);
+boolean hasContent = healthy && inventory.isPresent() && observer.file().hasConfigs();
+if (hasContent) { store.begin(); }
+CheckResult result = new CheckResult(findings, notes).and(platform.check(cluster, instances, store.dispensable()));
+if (hasContent) { result = result.and(store.end(result.stores())).and(new CheckResult(List.of(), defaultPasswordNote())); }
         if (observer.file().way() != Way.SINGLE) {
             result = result.and(new CheckResult(List.of(), platform.traffic().describe()));
         }
@@ -110,7 +114,13 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                 .run(cluster, inventory.filter(read -> healthy), result));
     }
 
-    private CheckResult clients() {
+    private List<String> defaultPasswordNote() {
+ try {
+  return observer.cluster().content().takesDefaultPassword(observer.file().addresses().get(0)) ? List.of(Exposures.PREFIX + "the user nacos has the default password. Change it in the console, and in the applications that use it.") : List.of();
+ } catch (IOException e) { return List.of("Whether the user nacos has the default password is unknown: " + e.getMessage()); }
+}
+
+private CheckResult clients() {
         try {
             List<Client> clients = observer.cluster().clients(observer.file().addresses());
             return new CheckResult(

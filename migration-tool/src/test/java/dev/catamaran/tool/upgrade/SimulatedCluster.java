@@ -126,7 +126,8 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     final Set<Canary> unstored = new HashSet<>();
 
     final SimulatedSwaps swaps = new SimulatedSwaps(this);
-    final SimulatedRestarts restarts = new SimulatedRestarts(this);
+    final SimulatedContent content = new SimulatedContent(this);
+final SimulatedRestarts restarts = new SimulatedRestarts(this);
 
     /** What owners say of instances that only some nodes list. */
     final Map<String, Liveness> owners = new HashMap<>();
@@ -722,4 +723,7 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
                             + commands.stream().reduce("the start", (earlier, later) -> later));
         }
     }
+
+@Override
+public ContentClient content() { return content; }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.Content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
@@ -53,7 +54,8 @@ public final class Simulation implements JobStore {
     private int jobs;
     private @Nullable JobProgress saved;
     Fingerprint fingerprint = Fingerprint.NONE;
-    private Baseline baseline = Baseline.EMPTY;
+    Optional<Content> content = Optional.empty();
+private Baseline baseline = Baseline.EMPTY;
     private RegistryTable export = RegistryTable.EMPTY;
     private RegistryTable carried = RegistryTable.EMPTY;
 
@@ -275,4 +277,10 @@ public final class Simulation implements JobStore {
     public void append(Event event) {
         timeline.add(event);
     }
+
+@Override
+public void saveContent(Content read) { content = Optional.of(read); }
+
+@Override
+public Optional<Content> content() { return content; }
 }

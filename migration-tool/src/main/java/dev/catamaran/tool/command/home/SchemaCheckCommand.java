@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.home;
 
+import dev.catamaran.tool.schema.ContentDigests;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
@@ -59,15 +60,20 @@ final class SchemaCheckCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean json;
 
-    @Override
+    @Option(names = "--digests", description = "With --json: add a hash of each config, namespace and account, for upgrade check.")
+private boolean digests;
+
+@Override
     public Integer call() throws IOException {
         Replies replies = new Replies(spec, json);
         DatabaseOptions.Target target = options.target();
         NacosDatabase database;
-        SchemaReport report;
+        Map<String, Object> fields = new LinkedHashMap<>();
+SchemaReport report;
         try {
             database = target.database();
             report = SchemaReport.of(database);
+if (digests && !database.isPostgres()) { fields.put("digests", ContentDigests.of(database)); }
         } catch (SchemaException e) {
             return replies.refused(
                     e.findings(), Map.of("findings", jsonFindings(e.findings(), List.of())));
@@ -76,7 +82,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
         lines.add(database.place() + " (" + report.product() + ")");
         lines.add(ROW.formatted("NACOS", "STARTS", "WRITES"));
         report.versions().forEach(support -> describe(support, lines));
-        Map<String, Object> fields = new LinkedHashMap<>();
+        
         fields.put("database", database.place());
         fields.put("versions", report.versions());
         database.alignedZone().ifPresent(zone -> lines.add(alignment(zone)));

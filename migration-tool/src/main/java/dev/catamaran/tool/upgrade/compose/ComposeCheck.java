@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
@@ -7,7 +9,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-import dev.catamaran.tool.upgrade.container.SchemaFindings;
+
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -272,20 +274,12 @@ void roll(ClusterState cluster, ReleaseImages images) {
     }
 
     /** Checks the database with a node's saved settings. */
-    void database(Workspace workspace, String address, String version)
+    CheckResult database(Workspace workspace, String address, String version)
             throws IOException, InterruptedException {
-        Output output =
-                Docker.attempt(
-                        workspace.tool(
-                                workspace.service(address),
-                                "schema",
-                                "check",
-                                "--home",
-                                HOME,
-                                "--to",
-                                version,
-                                "--json"));
-        findings.addAll(SchemaFindings.of(address, output));
+        List<String> command = new ArrayList<>(workspace.tool(workspace.service(address), "schema", "check", "--home", HOME, "--to", version, "--json"));
+// an image that cannot rebuild logs predates this option too
+if (rebuildsLogs) { command.add("--digests"); }
+return SchemaAnswer.of(address, Docker.attempt(command));
     }
 
     private void add(String node, String check, String evidence, String remedy) {

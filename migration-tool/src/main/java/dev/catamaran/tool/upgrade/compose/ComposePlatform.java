@@ -162,7 +162,7 @@ if (file.way() == Way.ROLLING) { images.ifPresent(read -> check.roll(cluster, re
                         node.getValue().forRelease(releases().target()));
             }
             if (!settings.embedded()) {
-                check.database(workspace, old.get(0), releases().schemaVersion());
+                settings = settings.and(check.database(workspace, old.get(0), releases().schemaVersion()));
             }
         }
         return new CheckResult(check.findings(), check.notes())

@@ -67,7 +67,14 @@ final class HostFindings {
         return (int) Math.max(connectionsKb / 1024, 256 + 4L * instances / 1024);
     }
 
-    /** Whether the console of Nacos 3.x could not listen. */
+    /** Whether the running server has another kind of database open than its settings seem to name. */
+static Optional<Finding> ofStore(Host host, Facts facts, boolean settingsNameDerby) {
+ return facts.text("derby-open").isEmpty() || facts.is("derby-open") == settingsNameDerby ? Optional.empty() : Optional.of(new Finding(host.address(), "store-differs",
+  settingsNameDerby ? "the server does not use its embedded Derby, but its settings would put the next one there" : "the server uses its embedded Derby, but its settings would put the next one on MySQL",
+  settingsNameDerby ? "write the server's database into conf/application.properties again" : "remove spring.datasource.platform and spring.sql.init.platform from its settings. They were added after its start, or have a trailing blank"));
+}
+
+/** Whether the console of Nacos 3.x could not listen. */
     static Optional<Finding> ofConsole(Host host, Facts facts) {
         return facts.is("console-port-taken") && !facts.is("runs-nacos2")
                 ? Optional.of(

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -39,8 +40,7 @@ record HostsCheck(
         Set<String> accepted,
         Consumer<String> log) {
 
-    /** The part of {@code schema check --json} that matters here. */
-    record SchemaAnswer(List<NodeSettings.Problem> findings) {}
+    
 
     CheckResult run(ClusterState cluster, int instances) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
@@ -59,8 +59,10 @@ record HostsCheck(
         Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
         String salt = UUID.randomUUID().toString();
-        for (NodeResult result : Concurrently.map(nodes, node -> check(node, cluster, releases, hops, salt))) {
+        CheckResult databases = CheckResult.NOTHING;
+for (NodeResult result : Concurrently.map(nodes, node -> check(node, cluster, releases, hops, salt))) {
  findings.addAll(result.findings());
+databases = databases.and(result.database());
  result.settings().ifPresent(read -> {
    settings.put(result.node().host().address(), read);
    reached.put(result.node(), result.facts());
@@ -82,18 +84,19 @@ int connections =
                             HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));
         }
         return CheckResult.of(findings)
-                .and(NodeSettings.judge(settings, hasLogin, accepted))
+                .and(databases).and(NodeSettings.judge(settings, hasLogin, accepted))
                 .and(CheckResult.ofReleases(releases));
     }
 
     /** What one host has shown. It has no settings if the check ended before they were read. */
-private record NodeResult(RemoteHost node, Facts facts, Optional<NodeSettings> settings, List<Finding> findings) {}
+private record NodeResult(RemoteHost node, Facts facts, Optional<NodeSettings> settings, List<Finding> findings, CheckResult database) {}
 
 private NodeResult check(RemoteHost node, ClusterState cluster, List<String> releases, Map<String, Path> hops, String salt) throws InterruptedException {
  String address = node.host().address();
  log.accept("  checking " + address);
  List<Finding> findings = new ArrayList<>();
  Facts facts = Facts.parse("");
+CheckResult database = CheckResult.NOTHING;
  Optional<NodeSettings> settings = Optional.empty();
  try {
   Output output = node.ask(Stream.concat(Stream.of("facts"), releases.stream()).toArray(String[]::new));
@@ -105,19 +108,21 @@ private NodeResult check(RemoteHost node, ClusterState cluster, List<String> rel
    node.install(facts, archive, log);
    for (Map.Entry<String, Path> hop : hops.entrySet()) { node.installHop(facts, hop.getKey(), hop.getValue(), log); }
    settings = Optional.of(answer(node.ask("settings", "--salt", salt, "--json"), NodeSettings.class));
-   if (!Boolean.TRUE.equals(settings.get().derby())) {
-    schemaFindings(node).stream().filter(NodeSettings.Problem::isObstacle).forEach(problem -> findings.add(problem.at(address)));
-   }
+   boolean derby = Boolean.TRUE.equals(settings.get().derby());
+if (settings.get().findings().isEmpty()) { HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add); }
+if (!derby) { database = checkDatabase(node, facts); }
   }
  } catch (IOException e) {
   findings.add(new Finding(address, "node-unusable", String.valueOf(e.getMessage()), "repair that; if it concerns Java, install Java 17 there and name it as java"));
  }
- return new NodeResult(node, facts, settings, findings);
+ return new NodeResult(node, facts, settings, findings, database);
 }
 
 /** One node at a time, since all try their rights in the same database. */
-private synchronized List<NodeSettings.Problem> schemaFindings(RemoteHost node) throws IOException, InterruptedException {
- return answer(node.ask("schema-check"), SchemaAnswer.class).findings();
+private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts) throws IOException, InterruptedException {
+ // a Catamaran that is in use was not replaced, and may predate the option
+ boolean inUse = facts.is("runs-catamaran") || facts.is("runs-catamaran-companion");
+ return SchemaAnswer.of(node.host().address(), inUse ? node.ask("schema-check") : node.ask("schema-check", "--digests"));
 }
 
 static Finding unreachable(String address, String destination, Output output) {

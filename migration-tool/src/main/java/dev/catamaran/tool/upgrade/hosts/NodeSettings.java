@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.companion.Exposures;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.companion.Setting;
@@ -32,10 +33,7 @@ record NodeSettings(
     /** A finding as the verbs on a node print it. */
     record Problem(String check, String evidence, String remedy) {
 
-        /** {@code schema check} lists mere warnings in the same array, without these fields. */
-        boolean isObstacle() {
-            return Objects.nonNull(check);
-        }
+        
 
         Finding at(String address) {
             return new Finding(address, check, evidence, remedy);
@@ -49,7 +47,7 @@ record NodeSettings(
         nodes.forEach(
                 (address, node) -> {
                     node.findings.forEach(problem -> findings.add(problem.at(address)));
-                    node.notes.forEach(note -> notes.add(address + ": " + note));
+                    node.notes.forEach(note -> notes.add(nodes.values().stream().allMatch(other -> other.notes.contains(note)) && note.startsWith(Exposures.PREFIX) ? note : address + ": " + note));
                     for (Setting setting : node.settings) {
                         String fate =
                                 "%s (%s) is %s: %s"

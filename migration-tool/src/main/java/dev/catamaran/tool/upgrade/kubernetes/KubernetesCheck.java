@@ -1,11 +1,12 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-import dev.catamaran.tool.upgrade.container.SchemaFindings;
+
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -112,7 +113,7 @@ final class KubernetesCheck {
                         node.getValue().forRelease(releases.target()));
             }
             if (!judged.embedded()) {
-                database(old.get(0), version);
+                judged = judged.and(database(old.get(0), version));
             }
         }
         return new CheckResult(findings, notes)
@@ -276,15 +277,9 @@ final class KubernetesCheck {
         }
     }
 
-    private void database(String address, String version) throws IOException, InterruptedException {
-        List<String> command = schemaVerb(workspace, address, "check", "--to", version, "--json");
-        findings.addAll(
-                SchemaFindings.of(
-                        address,
-                        CommandProcess.capture(
-                                new ProcessBuilder(command),
-                                CommandProcess.Input.NONE,
-                                file.times().command())));
+    private CheckResult database(String address, String version) throws IOException, InterruptedException {
+        List<String> command = schemaVerb(workspace, address, "check", "--to", version, "--json", "--digests");
+return SchemaAnswer.of(address, CommandProcess.capture(new ProcessBuilder(command), CommandProcess.Input.NONE, file.times().command()));
     }
 
     /** A verb of {@code schema} that runs in the driver's pod, with a node's saved settings. */

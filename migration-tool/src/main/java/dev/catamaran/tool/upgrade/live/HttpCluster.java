@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.admin.AdminClient;
@@ -106,6 +107,9 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
+public ContentClient content() { return new HttpContentClient(this::reader); }
+
+@Override
     public SwapClient swaps() {
         return new HttpSwapClient(this::reader);
     }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.tool.upgrade.plan.Content;
+import java.nio.file.NoSuchFileException;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.job.Claim;
@@ -53,7 +55,8 @@ record JournalStore(
 
     private static final String PROGRESS = "progress.json";
     private static final String FINGERPRINT = "fingerprint.json";
-    private static final String TIMELINE = "timeline.jsonl";
+    private static final String CONTENT = "content.json";
+private static final String TIMELINE = "timeline.jsonl";
 
     /** Counts the saves of a job, which tells the newer of two copies. */
     private static final String REVISION = "revision";
@@ -136,18 +139,21 @@ record JournalStore(
     }
 
     @Override
-    public Baseline baseline() throws IOException {
-        if (!Files.exists(baselineFile())) {
-            return Baseline.EMPTY;
-        }
-        try {
-            return JSON.readValue(Files.readAllBytes(baselineFile()), Baseline.class);
-        } catch (JacksonException e) {
-            throw new IOException(baselineFile() + " is damaged. Go on with --take-over", e);
-        }
-    }
+    public Baseline baseline() throws IOException { return read(baselineFile(), Baseline.class).orElse(Baseline.EMPTY); }
 
-    private Path baselineFile() {
+private static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
+ try { return Optional.of(JSON.readValue(Files.readAllBytes(file), type)); }
+ catch (NoSuchFileException e) { return Optional.empty(); }
+ catch (JacksonException e) { throw new IOException(file + " is damaged. Go on with --take-over", e); }
+}
+
+@Override
+public void saveContent(Content content) throws IOException { DurableFiles.replace(folder.resolve(CONTENT), JSON.writeValueAsBytes(content)); }
+
+@Override
+public Optional<Content> content() throws IOException { return read(folder.resolve(CONTENT), Content.class); }
+
+private Path baselineFile() {
         return folder.resolve("baseline.json");
     }
 
@@ -158,14 +164,7 @@ record JournalStore(
 
     @Override
     public Fingerprint fingerprint() throws IOException {
-        Path file = folder.resolve(FINGERPRINT);
-        try {
-            return Files.exists(file)
-                    ? JSON.readValue(Files.readAllBytes(file), Fingerprint.class)
-                    : Fingerprint.NONE;
-        } catch (JacksonException e) {
-            throw new IOException(file + " is damaged. Go on with --take-over", e);
-        }
+        return read(folder.resolve(FINGERPRINT), Fingerprint.class).orElse(Fingerprint.NONE);
     }
 
     @Override

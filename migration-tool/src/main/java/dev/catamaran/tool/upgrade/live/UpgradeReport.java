@@ -151,14 +151,19 @@ public record UpgradeReport(
                         mood(),
                         escape(headline(result)),
                         verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
-                        InstanceChart.html(events),
+                        exposures() + InstanceChart.html(events),
                         timeline().stream().map(UpgradeReport::html).collect(joining()),
                         remains().stream()
                                 .map(line -> "<li>" + escape(line) + "</li>")
                                 .collect(joining("\n")));
     }
 
-    private List<Row> timeline() {
+    private String exposures() {
+ String items = events.stream().filter(event -> event.kind() == Event.Kind.EXPOSURE).map(event -> "<li>" + escape(event.text()) + "</li>\n").distinct().collect(joining());
+ return items.isEmpty() ? "" : "<h2>What the upgrade does not close</h2>\n<ul>" + items + "</ul>\n";
+}
+
+private List<Row> timeline() {
         JobProgress progress = result.progress();
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < progress.done().size(); i++) {
@@ -183,7 +188,7 @@ public record UpgradeReport(
                             failure.summary()));
         }
         for (Event event : events) {
-            if (event.kind() != Event.Kind.SAMPLE) {
+            if (event.kind() != Event.Kind.SAMPLE && event.kind() != Event.Kind.EXPOSURE) {
                 String kind = event.kind().name().toLowerCase(Locale.ROOT);
                 rows.add(new Row(event.atMs(), kind, kind, "", "", event.text()));
             }

@@ -1,5 +1,9 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,13 +14,14 @@ import java.util.stream.Stream;
  * @param notes what the operator should know, but need not act on
  * @param releases those that the file supplies, the target last; none if they could not be read
  * @param embedded whether the configuration is in Derby
+ * @param stores the digests of the database that each node's settings name, where they were read
  */
 public record CheckResult(
         List<Finding> findings,
         List<String> notes,
         List<Client> clients,
         List<String> releases,
-        boolean embedded) {
+        boolean embedded, @JsonIgnore Map<String, Set<String>> stores) {
 
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
@@ -24,7 +29,9 @@ public record CheckResult(
         this(findings, notes, List.of(), List.of(), false);
     }
 
-    public static CheckResult of(List<Finding> findings) {
+    public CheckResult(List<Finding> findings, List<String> notes, List<Client> clients, List<String> releases, boolean embedded) { this(findings, notes, clients, releases, embedded, Map.of()); }
+
+public static CheckResult of(List<Finding> findings) {
         return new CheckResult(findings, List.of());
     }
 
@@ -33,12 +40,14 @@ public record CheckResult(
     }
 
     public CheckResult and(CheckResult other) {
+Map<String, Set<String>> allStores = new TreeMap<>(stores);
+allStores.putAll(other.stores);
         return new CheckResult(
                 join(findings, other.findings),
                 join(notes, other.notes).stream().distinct().toList(),
                 join(clients, other.clients),
                 join(releases, other.releases),
-                embedded || other.embedded);
+                embedded || other.embedded, allStores);
     }
 
     private static <T> List<T> join(List<T> first, List<T> second) {

@@ -177,7 +177,14 @@ facts() {
     for name in tar gzip setsid awk; do command -v "$name" >/dev/null || echo "missing=$name"; done
     as_user true 2>/dev/null || { echo "as-user=0"; return; }
     if as_root true 2>/dev/null; then echo root=1; fi
-    for pid in $(pids_of nacos1); do describe_process "$pid"; done
+    for pid in $(pids_of nacos1); do
+        describe_process "$pid"
+        # ls fails for each descriptor that closes meanwhile
+        case $(as_user ls -l "/proc/$pid/fd" 2>/dev/null || true) in
+        *derby-data/* | */dbex.lck*) echo derby-open=1 ;;
+        *.jar*) echo derby-open=0 ;;
+        esac
+    done
     for name in catamaran catamaran-companion nacos2 "${@/#/nacos-}"; do
         [ -z "$(pids_of $name)" ] || echo "runs-$name=1"
         if [ "$unit" != none ] && has_unit "$name$suffix" && ! is_own_unit "$name$suffix"; then
@@ -476,7 +483,7 @@ case $action in
 discover) discover ;;
 facts) facts "$@" ;;
 settings) settings "$@" ;;
-schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json ;;
+schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json "$@" ;;
 ports) catamaran upgrade ports --json "$@" ;;
 log-if-ended) log_if_ended "$1" ;;
 install-catamaran) unpack "$dir/catamaran" "$1" ;;
