@@ -418,11 +418,11 @@ final class RaftRules {
     }
 
     private Finding startFailed(Entry entry) {
-        Optional<Entry> read = story.newest(ReadRefused.class, entry.first());
+        Optional<Entry> read = story.newest(ReadRefused.class, entry.first())
+// an earlier start may have failed for another reason
+.filter(e -> e.last().plusMinutes(5).isAfter(entry.first()));
         return new Finding(
-                "start-failed",
-                Severity.STUCK,
-                8,
+                "start-failed", Severity.STUCK, read.isPresent() ? 8 : 0,
                 story.node(),
                 Times.of(entry),
                 "the server gave up starting: " + ((StartFailed) entry.event()).why(),
@@ -431,10 +431,10 @@ final class RaftRules {
                                         "a read through raft was refused while no leader was"
                                                 + " settled: "
                                                 + ((ReadRefused) e.event()).why())
-                        .orElse("see the lines before it"),
+                        .orElse("the last 'Caused by' before that line names the cause"),
                 List.of(entry.place()),
                 List.of(
-                        "start the members one after another and wait for each: a start that fails"
-                                + " so succeeds once a leader is settled"));
+                        read.isPresent() ? "start the members one after another and wait for each: a start that fails"
+                                + " so succeeds once a leader is settled" : "remove that cause; for a missing table or column, run catamaran schema check --home HOME"));
     }
 }

@@ -64,6 +64,12 @@ class LatestStateTest {
     }
 
     @Test
+void aFailedStartWithoutARefusedReadIsNotBlamedOnTheLeader() {
+ at(0, "Nacos failed to start");
+ assertThat(finding("start-failed").toString()).contains("Caused by").doesNotContain("leader");
+}
+
+@Test
     void namesTheAddressThatTheNodeHasNow() {
         // the current file is read before the rotated one
         repeat(9_000, 9_050, notInConfiguration(6, 5));
