@@ -230,11 +230,18 @@ boot() {
     ) </dev/null >"$dir/logs/host$n-console.log" 2>&1 &
 }
 
+# set_java_options N OPTIONS: for the units that host N starts from now on
+set_java_options() {
+    on "$1" systemctl unset-environment JAVA_TOOL_OPTIONS
+    [ -z "$2" ] || on "$1" systemctl set-environment "JAVA_TOOL_OPTIONS=$2"
+}
+
 start_nacos() {
     local ssh=(run ssh -n -F "$dir/ssh_config" "$NET.1$1")
     wait_for 120 "sshd of host $1" "${ssh[@]}" true
+    set_java_options "$1" "${CATAMARAN_IT_JAVA_OPTIONS:-}"
     # these processes only age the logs, and end before the test begins
-    [ "$aged" = no ] || on "$1" systemctl set-environment 'JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1 -Xverify:none'
+    [ "$aged" = no ] || set_java_options "$1" '-XX:TieredStopAtLevel=1 -Xverify:none'
     if [ "$start" = unit ]; then
         "${ssh[@]}" sudo systemctl enable --quiet --now nacos
     else
@@ -322,7 +329,7 @@ age() {
     done
     # One at a time: Nacos 2.0 falls back to its 1.x store if a peer of unknown version is down.
     for n in $HOSTS; do
-        on "$n" systemctl unset-environment JAVA_TOOL_OPTIONS
+        set_java_options "$n" "${CATAMARAN_IT_JAVA_OPTIONS:-}"
         on "$n" systemctl stop --no-block nacos
         # it closes its raft at once, and then waits half a minute for idle thread pools
         sleep 3

@@ -135,6 +135,7 @@ start_standalone() {
 
 mkdir -p "$dir"
 [[ $(version "$nacos1") = 1.* ]] || VARIABLES+=("${KEYS[@]}")
+VARIABLES[4]+=${CATAMARAN_IT_JAVA_OPTIONS:+ $CATAMARAN_IT_JAVA_OPTIONS}
 # the applications have long metadata and a Chinese data id
 [[ $(version "$nacos1") != 2.[3-9]* ]] || VARIABLES[4]+=" -Dnacos.core.param.check.enabled=false"
 build_images

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import java.io.IOException;
 import java.util.stream.Collectors;
 import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -60,9 +61,9 @@ private final Observer observer;
             if (resumed.get().rollback()) {
                 throw new StepFailedException(
                         "a rollback of this cluster has not ended. Finish it with catamaran upgrade"
-                                + " rollback, or add --take-over to upgrade from here");
-            }
-            return resumed.get();
+                                + " rollback, or add --take-over to upgrade from here"); }
+refuseAnotherInstallation(resumed.get());
+return resumed.get();
         }
         CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
         result.notes().forEach(note -> observer.log().accept("  note: " + note));
@@ -83,7 +84,28 @@ String exposures = result.notes().stream().filter(note -> note.contains(Exposure
 return JobProgress.of(false, steps, paused()).withMarks(marks -> marks.put(EXPOSURES, exposures));
     }
 
-    private void refuseUnfinishedRestart() throws StepFailedException {
+    /** A job is found by its addresses, which a cluster that was installed anew has too. */
+private void refuseAnotherInstallation(JobProgress progress) throws StepFailedException, InterruptedException {
+ if (progress.done().isEmpty() || progress.current().isEmpty()) { return; }
+ // a server that has just started may list the lock late
+ if (!observer.poll("this job's lock", Duration.ofSeconds(10), this::lockIfSurelyAbsent).isEmpty()) {
+  throw new StepFailedException("job %s has not ended, but no server has its lock, so these addresses may have been installed anew. Add --take-over to check and plan from the present state".formatted(unfinished.orElseThrow().id()));
+ }
+}
+
+private List<String> lockIfSurelyAbsent() {
+ try {
+  for (String address : observer.file().addresses()) {
+   if (observer.cluster().read(address, Canary.LOCK).isPresent()) { return List.of(); }
+  }
+  return List.of("no server lists it");
+ } catch (IOException unknown) {
+  // the job may have stopped that server, and must go on to start it
+  return List.of();
+ }
+}
+
+private void refuseUnfinishedRestart() throws StepFailedException {
         if (resumed().filter(JobProgress::restarts).isPresent()) {
             throw new StepFailedException(
                     "a restart of this cluster has not ended. Finish it with catamaran upgrade"

@@ -261,7 +261,8 @@ public final class Driver {
             if (i == steps.size() - 1 && !job.progress().restarts()) {
                 job.once(CommandName.HAND_BACK, file.addresses().get(0));
             }
-            job.update(progress -> progress.withDone(result));
+            if (i == last) { job.requireSameAfterReboot(); }
+job.update(progress -> progress.withDone(result));
             observer.log()
                     .accept(
                             "  done in %d s: %s"

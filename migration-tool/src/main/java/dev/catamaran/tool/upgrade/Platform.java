@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import java.io.IOException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -59,7 +60,10 @@ public interface Platform {
         return Duration.ZERO;
     }
 
-    default TrafficControl traffic() {
+    /** Why a reboot would start other servers than those that run, each with its remedy. */
+default List<String> bootProblems() throws IOException, InterruptedException { return List.of(); }
+
+default TrafficControl traffic() {
         return TrafficControl.NONE;
     }
 

@@ -19,7 +19,16 @@ public sealed class StepFailedException extends Exception {
         }
     }
 
-    /** Checks have found reasons not to begin. */
+    /** A command has failed, or was killed for its time. */
+public static final class CommandFailed extends StepFailedException {
+ private final int exitCode;
+
+ public CommandFailed(String message, int exitCode) { super(message); this.exitCode = exitCode; }
+
+ public int exitCode() { return exitCode; }
+}
+
+/** Checks have found reasons not to begin. */
     public static final class Refused extends StepFailedException {
 
         private final transient List<Finding> findings;

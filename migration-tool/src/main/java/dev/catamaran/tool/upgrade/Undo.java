@@ -39,18 +39,23 @@ record Undo(
         return switch (step.kind()) {
             case CATAMARAN, NACOS2 ->
                     job.mark(JobProgress.NODE)
-                            .filter(node -> job.hasRun(step.stop(), node))
+                            .filter(node -> hasStopped(step.stop(), node))
                             .isPresent();
             case ROLL, LAST_ROLL, REPLACE ->
                     job.mark(JobProgress.NODE)
-                            .filter(node -> job.hasRun(CommandName.STOP_OLD, node))
+                            .filter(node -> hasStopped(CommandName.STOP_OLD, node))
                             .isPresent();
             case MIRRORING, JRAFT -> job.mark(JobProgress.ORDERED).isPresent();
             default -> false;
         };
     }
 
-    Result run(Step step, String cause)
+    /** A stop that has failed may still have ended its server. */
+private boolean hasStopped(CommandName stop, String node) {
+ return job.hasRun(stop, node) || (job.hasBegun(stop, node) && observer.cluster().node(node).runs(Software.NONE));
+}
+
+Result run(Step step, String cause)
             throws IOException, StepFailedException, InterruptedException {
         watcher.disarm();
         job.setMark(CAUSE, cause);

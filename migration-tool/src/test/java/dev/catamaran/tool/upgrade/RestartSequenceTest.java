@@ -92,6 +92,35 @@ void membersRelayToNoServerWhoseConfigsAreBehind() {
 }
 
 @Test
+void aStopThatFailsAfterItsSignalLeavesNoServerDown() {
+ cluster.failsLate = "stop-old";
+ assertEnds(run, run.upgrade(), Outcome.UNDONE, "2.2.3", "the undo");
+}
+
+@Test
+void aRunIsNotGreenWhileARebootWouldStartAnotherServer() {
+ cluster.bootProblems = List.of("systemctl disable nacos");
+ Result result = run.upgrade();
+ assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+ assertThat(result.message()).contains("systemctl disable nacos");
+ cluster.bootProblems = List.of();
+ assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "repaired");
+ assertThat(stops()).hasSize(3);
+}
+
+@Test
+void aJobDoesNotGoOnInAClusterThatWasInstalledAnew() {
+ run.until = Optional.of("prove");
+ run.upgrade();
+ run.until = Optional.empty();
+ cluster.canaries.clear();
+ assertThat(run.upgrade().message()).contains("installed anew", "--take-over");
+ assertThat(stops()).isEmpty();
+ run.takeOver = true;
+ assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "taken over");
+}
+
+@Test
     void aRollGoesOnWithoutAFilter() {
         cluster.restarts.hasFilter = false;
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");

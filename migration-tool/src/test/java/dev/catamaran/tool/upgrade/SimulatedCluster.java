@@ -126,7 +126,12 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     final Set<Canary> unstored = new HashSet<>();
 
     final SimulatedSwaps swaps = new SimulatedSwaps(this);
-    final SimulatedContent content = new SimulatedContent(this);
+    List<String> bootProblems = List.of();
+
+/** A command of a swap that fails after it has taken effect. */
+String failsLate = "";
+
+final SimulatedContent content = new SimulatedContent(this);
 final SimulatedRestarts restarts = new SimulatedRestarts(this);
 
     /** What owners say of instances that only some nodes list. */
@@ -555,6 +560,7 @@ final SimulatedRestarts restarts = new SimulatedRestarts(this);
                     swaps.apply(name, machine(address), step);
                     advance(random.nextInt(3_000));
                 });
+if (name.key().equals(failsLate)) { throw new StepFailedException(command + " ended with exit code 255"); }
     }
 
     @Override
@@ -726,4 +732,7 @@ final SimulatedRestarts restarts = new SimulatedRestarts(this);
 
 @Override
 public ContentClient content() { return content; }
+
+@Override
+public List<String> bootProblems() { return bootProblems; }
 }

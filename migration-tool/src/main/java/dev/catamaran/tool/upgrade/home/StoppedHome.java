@@ -14,7 +14,7 @@ import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -254,7 +254,8 @@ public final class StoppedHome {
             } else {
                 Files.move(own, data, StandardCopyOption.ATOMIC_MOVE);
             }
-        } catch (AtomicMoveNotSupportedException otherFileSystem) {
+        } catch (FileSystemException cannotBeMoved) {
+// another file system, a mount point, or a home that this user cannot write
             Files.createSymbolicLink(data, layout.data());
         }
         DurableFiles.sync(data.resolveSibling("."));

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import java.util.TreeMap;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -22,7 +23,7 @@ final class HostFindings {
     private static final Set<String> VOLATILE_FILESYSTEMS = Set.of("tmpfs", "ramfs");
 
     /** The parents of a process that nothing would start again. */
-    private static final Set<String> NO_SUPERVISOR = Set.of("systemd", "init", "bash", "sh", "");
+    private static final Set<String> NO_SUPERVISOR = Set.of("systemd", "init", "bash", "sh", "sshd", "sshd-session", "login", "screen", "tmux: server", "");
 
     private final Host host;
     private final Facts facts;
@@ -74,6 +75,33 @@ static Optional<Finding> ofStore(Host host, Facts facts, boolean settingsNameDer
   settingsNameDerby ? "write the server's database into conf/application.properties again" : "remove spring.datasource.platform and spring.sql.init.platform from its settings. They were added after its start, or have a trailing blank"));
 }
 
+/** What would start the old Nacos again behind the driver's back, unless the operator accepts it. */
+static List<Finding> ofOtherStarters(Host host, Facts facts, Set<String> accepted) {
+ HostFindings all = new HostFindings(host, facts);
+ if (!facts.text("starters").isEmpty()) {
+  all.add("other-starter", facts.text("starters") + " can start the old Nacos, during the upgrade or at a reboot", "turn that off, and point it at the new home afterwards. If it starts nothing, add --accept other-starter");
+ }
+ if (!facts.text("dependents").isEmpty()) {
+  all.add("dependent-unit", "%s depends on the unit %s, so it may stop with the old Nacos, or start it again".formatted(facts.text("dependents"), host.unit()), "remove that dependency and run systemctl daemon-reload, or add --accept dependent-unit");
+ }
+ return all.findings.stream().filter(finding -> !accepted.contains(finding.check())).toList();
+}
+
+/** Why a reboot would start other servers than those that run. */
+static List<String> ofBoot(Host host, Facts facts) {
+ List<String> problems = new ArrayList<>();
+ new TreeMap<>(facts.values()).forEach((key, states) -> {
+  String unit = key.replaceFirst("^unit\\.", "");
+  boolean enabled = states.startsWith("enabled ");
+  // an operator may start Nacos by hand on purpose
+  boolean isOperators = unit.equals(host.unit().replaceFirst("\\.service$", ""));
+  if (!unit.equals(key) && enabled != states.endsWith(" active") && (enabled || !isOperators)) {
+   problems.add((enabled ? "At %s, the unit %s does not run, and would start at boot. Run there: systemctl disable %2$s" : "At %s, the unit %s runs, and would not start at boot. Run there: systemctl enable %2$s").formatted(host.address(), unit));
+  }
+ });
+ return problems;
+}
+
 /** Whether the console of Nacos 3.x could not listen. */
     static Optional<Finding> ofConsole(Host host, Facts facts) {
         return facts.is("console-port-taken") && !facts.is("runs-nacos2")
@@ -115,15 +143,15 @@ static Optional<Finding> ofStore(Host host, Facts facts, boolean settingsNameDer
         if (facts.text("as-user").equals("0")) {
             add(
                     "rights",
-                    "%s cannot act as the user %s".formatted(host.ssh(), host.user()),
-                    "correct user, log in as that user, or allow sudo without a password");
+                    "%s cannot act as the user %s: %s".formatted(host.ssh(), host.user(), facts.text("sudo")),
+                    "correct user, log in as that user, or allow sudo without a password and without a terminal");
             return;
         }
         if (!host.unit().equals(Hosts.NONE) && !facts.is("root")) {
             add(
                     "rights",
-                    host.ssh() + " cannot control systemd units",
-                    "log in as root, or allow sudo without a password");
+                    host.ssh() + " cannot control systemd units: " + facts.text("sudo"),
+                    "log in as root, or allow sudo without a password and without a terminal");
         }
         if (!facts.is("home-found")) {
             add("home", host.home() + " has no folder conf", "correct home in the file");

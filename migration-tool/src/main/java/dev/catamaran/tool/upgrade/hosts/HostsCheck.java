@@ -108,7 +108,8 @@ CheckResult database = CheckResult.NOTHING;
    node.install(facts, archive, log);
    for (Map.Entry<String, Path> hop : hops.entrySet()) { node.installHop(facts, hop.getKey(), hop.getValue(), log); }
    settings = Optional.of(answer(node.ask("settings", "--salt", salt, "--json"), NodeSettings.class));
-   boolean derby = Boolean.TRUE.equals(settings.get().derby());
+   findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
+boolean derby = Boolean.TRUE.equals(settings.get().derby());
 if (settings.get().findings().isEmpty()) { HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add); }
 if (!derby) { database = checkDatabase(node, facts); }
   }

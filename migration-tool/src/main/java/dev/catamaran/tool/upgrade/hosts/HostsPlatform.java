@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.upgrade.Ticker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.Credentials;
@@ -44,7 +45,8 @@ public final class HostsPlatform implements Platform {
                     CommandName.START_SAME,
                     "restarted");
 
-    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
+    
+private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
 
     private final UpgradeFile file;
     private final Hosts hosts;
@@ -101,11 +103,7 @@ public final class HostsPlatform implements Platform {
                                                 .getBytes(UTF_8))
                         : CommandProcess.Input.NONE;
         boolean takesRecords = name == CommandName.PREPARE_NEW && file.way() == Way.SINGLE;
-        processes.run(
-                name,
-                address,
-                List.of(call.command()),
-                call.followedBy(takesRecords ? processes.carriedRecords() : login));
+        Ssh.retry(Ticker.SYSTEM, log, () -> processes.run(name, address, List.of(call.command()), call.followedBy(takesRecords ? processes.carriedRecords() : login)));
         String server = name == CommandName.START_NEW ? "nacos-" + step.to() : SERVERS.get(name);
         if (server != null) {
             started.put(name.key() + " " + address, server);
@@ -151,6 +149,18 @@ public final class HostsPlatform implements Platform {
     }
 
     @Override
+public List<String> bootProblems() throws IOException, InterruptedException {
+ List<String> problems = new ArrayList<>();
+ for (Hosts.Host host : hosts.machines()) {
+  if (!host.unit().equals(Hosts.NONE)) {
+   Output output = at(host.address()).ask("boot");
+   problems.addAll(output.exitCode() == 0 ? HostFindings.ofBoot(host, Facts.parse(output.out())) : List.of("The units of %s cannot be read: %s".formatted(host.address(), output.error())));
+  }
+ }
+ return problems;
+}
+
+@Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
         left.add(
@@ -165,8 +175,7 @@ public final class HostsPlatform implements Platform {
                                     each(Hosts.Host::home)));
             left.add(
                     hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))
-                            ? "Each later release has a unit nacos-VERSION. Only the unit of the"
-                                    + " running server is enabled."
+                            ? "Each later release has a unit nacos-VERSION."
                             : "Without a unit, the new server does not start at boot. Replace any"
                                     + " boot script with one that exports that JAVA_HOME and the"
                                     + " variables of conf/catamaran.env, and runs the new"
@@ -181,8 +190,7 @@ public final class HostsPlatform implements Platform {
                                 each(Hosts.Host::home)));
         if (hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))) {
             left.add(
-                    "Of the units catamaran, catamaran-companion, nacos2 and %s, only those of running servers are enabled."
-                            .formatted(each(Hosts.Host::unit)));
+                    "The servers have the units catamaran, catamaran-companion and nacos2, and Nacos 1.x has %s.".formatted(each(Hosts.Host::unit)));
         } else if (upgraded) {
             left.add(
                     "Without a unit, Nacos 2.x does not start at boot. Replace any boot script of"

@@ -1,5 +1,8 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import java.util.function.Consumer;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Ticker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -26,6 +29,9 @@ record Ssh(Optional<Path> config) {
 
     /** The exit code of ssh itself. */
     static final int NOT_CONNECTED = 255;
+
+/** Their pauses add up to half a minute. */
+private static final int ATTEMPTS = 8;
 
     /** One action, ready to be started. */
     record Call(List<String> command, byte[] script) {
@@ -62,7 +68,21 @@ record Ssh(Optional<Path> config) {
                 script);
     }
 
-    Bash shell(String destination) {
+    interface Action { void run() throws StepFailedException, InterruptedException; }
+
+/** Repeats an action whose connection has failed. On the host it waits for the earlier attempt. */
+static void retry(Ticker ticker, Consumer<String> log, Action action) throws StepFailedException, InterruptedException {
+ for (int attempt = 1; ; attempt++) {
+  try { action.run(); return; }
+  catch (StepFailedException.CommandFailed failed) {
+   if (failed.exitCode() != NOT_CONNECTED || attempt == ATTEMPTS) { throw failed; }
+   log.accept("  the ssh connection failed; trying again");
+   ticker.pause(Duration.ofSeconds(attempt));
+  }
+ }
+}
+
+Bash shell(String destination) {
         return Bash.of(command(destination, "bash -s"));
     }
 

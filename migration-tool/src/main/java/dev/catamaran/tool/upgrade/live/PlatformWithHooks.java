@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import java.io.IOException;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
@@ -58,4 +59,7 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     public TrafficControl traffic() {
         return platform.traffic();
     }
+
+@Override
+public List<String> bootProblems() throws IOException, InterruptedException { return platform.bootProblems(); }
 }

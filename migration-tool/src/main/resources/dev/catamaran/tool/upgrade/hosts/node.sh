@@ -7,11 +7,16 @@
 #   mode                     cluster or standalone
 #   java dir nacos2 heap     as in the upgrade file
 #   suffix                   tells the units of several nodes on one host apart
+#   system_root              where /etc and /var are; only tests set it
+#
+# Scripts for other shells are single-quoted, and paths in /proc have no blanks.
+# shellcheck shell=bash disable=SC2154,SC2016,SC2013
 set -euo pipefail
 cd /
 export LC_ALL=C
 
 MARK='# Written by catamaran upgrade.'
+UNITS=${system_root:-}/etc/systemd/system
 
 fail() { echo "$*" >&2; exit 1; }
 
@@ -29,13 +34,34 @@ as_user() {
     fi
 }
 
-# Succeeds where the login may write as the servers' user, and uses root only where it may not.
+# Root makes a folder only where the servers' user controls no part of its path, and so cannot
+# redirect it with a link.
 make_folder() {
-    as_user mkdir -p "$1" 2>/dev/null || { as_root mkdir -p "$1" && as_root chown "$user:" "$1"; }
+    local parent=$1
+    if as_user mkdir -p "$1" 2>/dev/null; then return; fi
+    while parent=${parent%/*} && [ -n "$parent" ]; do
+        if as_user test -O "$parent" -o -w "$parent"; then
+            fail "$user cannot make $1, and root follows no path below $parent. Make that folder for $user"
+        fi
+    done
+    as_root sh -ec 'umask 022; mkdir -p "$0"; chown -h "$1:" "$0"' "$1" "$user"
 }
 
+# An action goes on after its ssh connection has dropped, and must not run beside its repetition.
+await_earlier_action() {
+    local lock=${TMPDIR:-/tmp}/catamaran-upgrade-$EUID-${port:-0}
+    mkdir -m 700 "$lock" 2>/dev/null || true
+    if [ -O "$lock" ] && [ ! -L "$lock" ] && command -v flock >/dev/null; then
+        exec 9<"$lock"
+        flock -w 600 9 || fail "an earlier command of the driver still runs on this host. End it, and go on"
+    fi
+}
+
+# RocksDB loads its library from the temporary folder, which a /tmp with noexec would prevent.
 catamaran() {
+    as_user mkdir -p "$dir/tmp"
     as_user env JAVA_HOME="$java" HOME="$dir" CATAMARAN_SETTINGS="$dir/settings.json" \
+        CATAMARAN_JAVA_OPTS="-Djava.io.tmpdir=$dir/tmp" \
         "$dir/catamaran/bin/catamaran" "$@"
 }
 
@@ -74,11 +100,11 @@ pids_of() {
 
 is_running() { grep -qsE '^State:\s+[^ZX]' "/proc/$1/status"; }
 
-# Ends processes, by force after a minute.
+# Ends the processes of a list, by force after a minute.
 end_processes() {
     local pid deadline=$((SECONDS + 60))
-    for pid in "$@"; do as_user kill "$pid" 2>/dev/null || true; done
-    for pid in "$@"; do
+    for pid in $1; do as_user kill "$pid" 2>/dev/null || true; done
+    for pid in $1; do
         while is_running "$pid"; do
             ((SECONDS < deadline)) || as_user kill -KILL "$pid" || true
             sleep 0.1
@@ -112,31 +138,52 @@ has_unit() {
 
 # Whether the driver wrote this unit. Earlier versions left its mode to root's umask.
 is_own_unit() {
-    local text file=/etc/systemd/system/$1.service
+    local text file=$UNITS/$1.service
     [ -e "$file" ] || return 1
     text=$(cat "$file" 2>/dev/null || as_root cat "$file") || fail "$file cannot be read"
     [[ $text = *"$MARK"* ]]
 }
 
-# disable UNIT OPTION...: so that a reboot does not bring its server back.
+# Prints enabled, disabled or another of systemd's words. Its exit code does not tell an error apart.
+boot_state() {
+    local state
+    state=$(as_root systemctl is-enabled "$1") || [ -n "$state" ] || fail "systemd does not tell whether $1 is enabled"
+    echo "$state"
+}
+
+# disable UNIT: so that a reboot does not bring its server back.
 disable() {
-    as_root systemctl disable --quiet "$@"
-    [ "$(as_root systemctl is-enabled "$1")" != enabled ] || fail "the unit $1 is still enabled"
+    local target state file=$UNITS/${1%.service}.service
+    target=$(readlink "$file") || true
+    as_root systemctl disable --quiet --no-reload "$1"
+    # disable also removes the link through which a unit from another folder is known
+    [ -z "$target" ] || as_root ln -sfn "$target" "$file"
+    state=$(boot_state "$1")
+    [ "$state" != enabled ] || fail "the unit $1 is still enabled"
+}
+
+enable_unit() {
+    as_root systemctl enable --quiet --no-reload "$1"
+    [ "$(boot_state "$1")" = enabled ] || fail "the unit $1 was not enabled"
 }
 
 java_major() {
-    "$1/bin/java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' || true
+    as_user "$1/bin/java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' || true
 }
 
 # --- looking, as lines of KEY=VALUE
 
 describe_process() {
-    local parent
-    parent=$(awk '/^PPid:/ { print $2 }' "/proc/$1/status")
+    local parent=$1 name=sh
+    # a supervisor may start Nacos through a script
+    while [[ $name =~ ^(sh|bash|dash|su|sudo|runuser|.*\.sh)$ ]]; do
+        parent=$(awk '/^PPid:/ { print $2 }' "/proc/$parent/status")
+        name=$(cat "/proc/$parent/comm" 2>/dev/null) || break
+    done
     echo "pid=$1"
     echo "user=$(stat -c %U "/proc/$1")"
     echo "unit=$(unit_of "$1")"
-    echo "parent=$(cat "/proc/$parent/comm" 2>/dev/null)"
+    echo "parent=$name"
     echo "container=$(awk '/^NSpid:/ { print (NF > 2) }' "/proc/$1/status")"
     tr '\0' '\n' <"/proc/$1/cmdline" | sed -n 's/^-Dnacos\.home=/home=/p; s/^-Xmx/heap=/p'
 }
@@ -158,11 +205,12 @@ discover() {
             break
         fi
     done
+    # The last line counts. That is the shortest name, since an update removes one with a patch level.
     for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /usr/local/j* /opt/j* /opt/java/*; do
         if [ -x "$folder/bin/java" ] && as_user test -x "$folder/bin/java"; then
-            echo "java-$(java_major "$folder")=$folder"
+            echo "${#folder} java-$(java_major "$folder")=$folder"
         fi
-    done
+    done | sort -rn | cut -d' ' -f2-
 }
 
 free_mb() {
@@ -171,12 +219,39 @@ free_mb() {
     df -Pm "$existing" | awk 'NR == 2 { print $4 }'
 }
 
+# The crontabs, boot scripts, monitors and other enabled units that name the home's start script.
+starters() {
+    local reader=as_user places=(/etc/crontab /etc/cron.d /var/spool/cron /etc/rc.local /etc/rc.d/rc.local
+        /etc/monitrc /etc/monit /etc/monit.d)
+    local pattern="^[^#]*$home(/|[ ;&\"'])[^#]*startup\.sh"
+    if as_root true 2>/dev/null; then reader=as_root; fi
+    { $reader grep -rlsE -- "$pattern" "${places[@]/#/${system_root:-}}" "$UNITS"/*.wants/*.service || true; } |
+        grep -vF "/${unit%.service}.service" || true
+}
+
+# Prints the states of the operator's unit and of those that the driver wrote for this node.
+boot() {
+    local file name state
+    for file in "$unit" "$UNITS"/{catamaran,catamaran-companion,nacos2,nacos-[0-9]*}"$suffix".service; do
+        name=$(basename "$file" .service)
+        if { [ "$file" = "$unit" ] && has_unit "$name"; } || is_own_unit "$name"; then
+            state=$(boot_state "$name")
+            echo "unit.$name=$state $(systemctl is-active "$name" || true)"
+        fi
+    done
+}
+
 # facts RELEASE...
 facts() {
-    local pid name
+    local pid name refusal
     for name in tar gzip setsid awk; do command -v "$name" >/dev/null || echo "missing=$name"; done
-    as_user true 2>/dev/null || { echo "as-user=0"; return; }
-    if as_root true 2>/dev/null; then echo root=1; fi
+    refusal=$(as_user true 2>&1) || { echo "as-user=0"; echo "sudo=$refusal"; return; }
+    if refusal=$(as_root true 2>&1); then echo root=1; else echo "sudo=$refusal"; fi
+    echo "starters=$(starters | sort -u | paste -sd' ')"
+    if [ "$unit" != none ]; then
+        echo "dependents=$(systemctl show -p RequiredBy -p BoundBy -p ConsistsOf -p WantedBy "$unit" |
+            grep -oE '[^= ]+\.service' | sort -u | paste -sd' ')"
+    fi
     for pid in $(pids_of nacos1); do
         describe_process "$pid"
         # ls fails for each descriptor that closes meanwhile
@@ -186,7 +261,7 @@ facts() {
         esac
     done
     for name in catamaran catamaran-companion nacos2 "${@/#/nacos-}"; do
-        [ -z "$(pids_of $name)" ] || echo "runs-$name=1"
+        [ -z "$(pids_of "$name")" ] || echo "runs-$name=1"
         if [ "$unit" != none ] && has_unit "$name$suffix" && ! is_own_unit "$name$suffix"; then
             echo "foreign-unit=$name$suffix"
         fi
@@ -205,7 +280,7 @@ facts() {
     echo "free-mb=$(free_mb "$dir")"
     echo "memory-mb=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)"
     echo "connections=$(sockets 01 | wc -l)"
-    echo "java=$(as_user bash -c "$(declare -f java_major); java_major \"\$0\"" "$java")"
+    echo "java=$(java_major "$java")"
     echo "stamp-catamaran=$(as_user cat "$dir/catamaran/.catamaran-stamp" 2>/dev/null)"
     echo "stamp-nacos2=$(as_user cat "$nacos2/.catamaran-stamp" 2>/dev/null)"
     echo "dir-files=$(as_user ls -A "$dir" 2>/dev/null | wc -l)"
@@ -258,7 +333,8 @@ unpack() {
 }
 
 backup_running() {
-    local file=$dir/backup/home-$(date -u +%Y%m%dT%H%M%SZ).tar
+    local file
+    file=$dir/backup/home-$(date -u +%Y%m%dT%H%M%SZ).tar
     settings --json >/dev/null
     as_user mkdir -p "$dir/backup"
     # tar ends with 1 when a file changed while it was read, which a running server's do
@@ -280,11 +356,13 @@ start() {
     local name=$1 type=$2 pid='' nacos
     nacos=$(home_of "$name")
     shift 2
-    as_user mkdir -p "$dir/logs"
+    as_user mkdir -p "$dir/logs" "$dir/tmp"
     as_user rm -f "$dir/$name.pid"
-    if [ "$unit" = none ]; then
+    if [ "$unit" = none ] && [ -n "$(pids_of "$name")" ]; then
+        pid=$(pids_of "$name")
+    elif [ "$unit" = none ]; then
         as_user env JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json" \
-            CATAMARAN_JAVA_OPTS="-Xmx${heap}m" setsid bash -c 'cd "$0"; ulimit -n "$(ulimit -Hn)"
+            CATAMARAN_JAVA_OPTS="-Xmx${heap}m -Djava.io.tmpdir=$dir/tmp" setsid bash -c 'cd "$0"; ulimit -n "$(ulimit -Hn)"
                 if [[ $1 = nacos* ]]; then set -a; . "$2/conf/catamaran.env"; cd "$2"; fi
                 "${@:3}" </dev/null >>"$0/logs/$1.out" 2>&1 &
                 if [[ $1 = nacos* ]]; then wait $!; else echo $! >"$1.pid"; fi' \
@@ -294,7 +372,7 @@ start() {
         as_root systemctl daemon-reload
         as_root systemctl reset-failed "$name$suffix" 2>/dev/null || true
         as_root systemctl start "$name$suffix" || fail "$(server_log "$name")"
-        as_root systemctl enable --quiet --no-reload "$name$suffix"
+        enable_unit "$name$suffix"
         pid=$(systemctl show -p MainPID "$name$suffix" | cut -d= -f2)
     fi
     if [[ $name = nacos* ]]; then
@@ -309,12 +387,14 @@ write_unit() {
     local name=$1 type=$2 own
     shift 2
     if [[ $name = nacos* ]]; then
-        own="WorkingDirectory=$nacos"$'\n'"EnvironmentFile=$nacos/conf/catamaran.env"
+        own="WorkingDirectory=$nacos"
+        # not EnvironmentFile, which systemd reads as root
+        set -- /bin/bash -aec "'. $nacos/conf/catamaran.env && exec $*'"
     else
         own="WorkingDirectory=$dir"$'\n'"RestartPreventExitStatus=2 3"$'\n'
-        own+="Environment=CATAMARAN_SETTINGS=$dir/settings.json CATAMARAN_JAVA_OPTS=-Xmx${heap}m"
+        own+="Environment=CATAMARAN_SETTINGS=$dir/settings.json \"CATAMARAN_JAVA_OPTS=-Xmx${heap}m -Djava.io.tmpdir=$dir/tmp\""
     fi
-    as_root tee "/etc/systemd/system/$name$suffix.service" >/dev/null <<UNIT
+    as_root tee "$UNITS/$name$suffix.service" >/dev/null <<UNIT
 $MARK
 [Unit]
 Description=$name of the Nacos node $address
@@ -335,27 +415,28 @@ LimitNOFILE=65536
 [Install]
 WantedBy=multi-user.target
 UNIT
-    as_root chmod 644 "/etc/systemd/system/$name$suffix.service"
+    as_root chmod 644 "$UNITS/$name$suffix.service"
 }
 
 stop() {
     if is_own_unit "$1$suffix"; then
-        disable "$1$suffix" --no-reload
+        disable "$1$suffix"
         as_root systemctl stop "$1$suffix"
     fi
-    end_processes $(pids_of "$1")
+    end_processes "$(pids_of "$1")"
 }
 
 # stop_nacos SERVER UNIT. Nacos closes its port and its raft at once, and then waits half a minute for
 # idle thread pools. That would be most of a gap, so it gets two seconds after the port has closed.
 stop_nacos() {
-    local pids pid own=$2 deadline=$((SECONDS + 60))
+    local pids pid state own=$2 deadline=$((SECONDS + 60))
     pids=$(pids_of "$1")
     if [ "$unit" = none ] || ! has_unit "$own"; then
         own=''
         for pid in $pids; do as_user kill "$pid" || true; done
     else
-        if [ "$1" != restarted ] && as_root systemctl is-enabled --quiet "$own"; then
+        state=$(boot_state "$own")
+        if [ "$1" != restarted ] && [[ $state = enabled* ]]; then
             [ "$1" != nacos1 ] || as_user touch "$dir/nacos1/was-enabled"
             disable "$own"
         fi
@@ -370,7 +451,7 @@ stop_nacos() {
         as_root systemctl stop "$own"
         as_root systemctl reset-failed "$own" 2>/dev/null || true
     fi
-    end_processes $pids
+    end_processes "$pids"
 }
 
 stop_server() {
@@ -390,7 +471,7 @@ prepare_new() {
 
 start_nacos1() {
     if [ "$unit" != none ] && as_user test -e "$dir/nacos1/was-enabled"; then
-        as_root systemctl enable --quiet "$unit"
+        enable_unit "$unit"
     fi
     start_saved nacos1
 }
@@ -480,7 +561,13 @@ log_if_ended() {
 action=$1
 shift
 case $action in
+discover | facts | ports | log-if-ended | boot) ;;
+*) await_earlier_action ;;
+esac
+# A server that an action starts must not inherit the lock.
+(exec 9<&-; case $action in
 discover) discover ;;
+boot) boot ;;
 facts) facts "$@" ;;
 settings) settings "$@" ;;
 schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json "$@" ;;
@@ -542,4 +629,4 @@ start-old) start_server "$(old_server "$1")" ;;
 stop-same) stop_same "$1" ;;
 start-same) start_same ;;
 *) fail "there is no action $action" ;;
-esac
+esac)

@@ -111,7 +111,7 @@ class ContainerSettingsTest {
                         "retention.days\":\"7",
                         "nacos.server.main.port",
                         "\"nacos.server.contextPath\":\"/nacos",
-                        "auth.admin.enabled\":\"true")
+                        "auth.admin.enabled\":\"${nacos.core.auth.enabled}")
                 .doesNotContain("\"server.port", "server.servlet.contextPath", PASSWORD);
     }
 
