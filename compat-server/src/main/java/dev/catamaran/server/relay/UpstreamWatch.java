@@ -96,19 +96,19 @@ public final class UpstreamWatch implements Supplier<Routing> {
     }
 
     /**
- * Relays nothing to this Nacos member while another server is up. A starting Nacos answers the probe
- * before its configs are current. An empty address ends the order.
- */
-public synchronized void avoid(String address) {
-    avoided = address;
-    update();
-}
+     * Relays nothing to this Nacos member while another server is up. A starting Nacos answers the
+     * probe before its configs are current. An empty address ends the order.
+     */
+    public synchronized void avoid(String address) {
+        avoided = address;
+        update();
+    }
 
-public synchronized String avoided() {
-    return avoided;
-}
+    public synchronized String avoided() {
+        return avoided;
+    }
 
-synchronized void probeAll(Executor thread) {
+    synchronized void probeAll(Executor thread) {
         rounds++;
         update();
         for (Upstream server : routing.servers()) {
@@ -176,9 +176,17 @@ synchronized void probeAll(Executor thread) {
         // each member prefers another server, and keeps to it while it is up
         List<Upstream> preferred = new ArrayList<>(servers.values());
         if (preferred.stream().anyMatch(one -> one.isUp() && !one.address().equals(avoided))) {
- preferred.replaceAll(one -> one.member() && one.address().equals(avoided) ? new Upstream(one.base(), true, one.hasGrpc(), Upstream.State.STARTING) : one);
-}
-Collections.rotate(preferred, members.addresses().indexOf(members.self()));
+            preferred.replaceAll(
+                    one ->
+                            one.member() && one.address().equals(avoided)
+                                    ? new Upstream(
+                                            one.base(),
+                                            true,
+                                            one.hasGrpc(),
+                                            Upstream.State.STARTING)
+                                    : one);
+        }
+        Collections.rotate(preferred, members.addresses().indexOf(members.self()));
         Routing next =
                 new Routing(
                         preferred,

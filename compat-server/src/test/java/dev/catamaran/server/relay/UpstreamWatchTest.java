@@ -105,23 +105,24 @@ class UpstreamWatchTest {
     }
 
     @Test
-void anAvoidedServerGetsNoCallUntilTheOrderEnds() {
- UpstreamWatch watch = probed(member(peer.address(), Kind.REAL), member("127.0.0.1:2", Kind.CATAMARAN));
- watch.avoid(peer.address());
- assertServes(watch.get(), companion);
- watch.avoid("");
- assertServes(watch.get(), peer);
-}
+    void anAvoidedServerGetsNoCallUntilTheOrderEnds() {
+        UpstreamWatch watch =
+                probed(member(peer.address(), Kind.REAL), member("127.0.0.1:2", Kind.CATAMARAN));
+        watch.avoid(peer.address());
+        assertServes(watch.get(), companion);
+        watch.avoid("");
+        assertServes(watch.get(), peer);
+    }
 
-@Test
-void anAvoidedServerServesIfNoOtherDoes() {
- companion.on("/v1/cs/health", exchange -> ScriptedUpstream.answer(exchange, 503, "busy"));
- UpstreamWatch watch = probed(member(peer.address(), Kind.REAL));
- watch.avoid(peer.address());
- assertServes(watch.get(), peer);
-}
+    @Test
+    void anAvoidedServerServesIfNoOtherDoes() {
+        companion.on("/v1/cs/health", exchange -> ScriptedUpstream.answer(exchange, 503, "busy"));
+        UpstreamWatch watch = probed(member(peer.address(), Kind.REAL));
+        watch.avoid(peer.address());
+        assertServes(watch.get(), peer);
+    }
 
-private static void assertServes(Routing routing, ScriptedUpstream server) {
+    private static void assertServes(Routing routing, ScriptedUpstream server) {
         assertThat(routing.forRelayedReads()).map(Upstream::address).containsOnly(server.address());
         assertThat(routing.forWrites()).map(Upstream::address).containsOnly(server.address());
     }

@@ -1,52 +1,85 @@
 package dev.catamaran.tool.companion;
 
-import java.util.ArrayList;
-import dev.catamaran.tool.schema.DatabaseSettings;
-import dev.catamaran.registry.settings.DerivedIdentity;
-import java.util.List;
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-/** What a vulnerability scan would still find after the upgrade, since it keeps the settings. Pure. */
+
+/**
+ * What a vulnerability scan would still find after the upgrade, since it keeps the settings. Pure.
+ */
 public final class Exposures {
- /** Begins each such note. */
- public static final String PREFIX = "Security: ";
+    /** Begins each such note. */
+    public static final String PREFIX = "Security: ";
 
- /** The secrets in Nacos's archives, images and manual, as they are written and Base64-encoded. */
- private static final List<String> PUBLISHED_SECRETS = List.of("SecretKey0123456789", "U2VjcmV0S2V5MDEyMzQ1Njc4", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg");
+    /**
+     * The secrets in Nacos's archives, images and manual, as they are written and Base64-encoded.
+     */
+    private static final List<String> PUBLISHED_SECRETS =
+            List.of(
+                    "SecretKey0123456789",
+                    "U2VjcmV0S2V5MDEyMzQ1Njc4",
+                    "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg");
 
- private static final Set<String> PUBLISHED_IDENTITIES = Set.of("serverIdentity=security", "example=example", "nacos=nacos", "2222=2xxx");
+    private static final Set<String> PUBLISHED_IDENTITIES =
+            Set.of("serverIdentity=security", "example=example", "nacos=nacos", "2222=2xxx");
 
- private static final String ACTUATOR = "management.endpoints.web.exposure.include";
- private static final Set<String> MONITORING_ROUTES = Set.of("", "health", "info", "prometheus", "metrics");
+    private static final String ACTUATOR = "management.endpoints.web.exposure.include";
+    private static final Set<String> MONITORING_ROUTES =
+            Set.of("", "health", "info", "prometheus", "metrics");
 
- private Exposures() {}
+    private Exposures() {}
 
- /** One note for each, with its remedy and without any secret. */
- static List<String> of(DatabaseSettings old, CompanionSettings next, boolean logins) {
-  List<String> open = new ArrayList<>();
-  if (!logins) {
-   open.add("logins are off, so whoever reaches the ports can read and change everything. Give each application a user, and then set nacos.core.auth.enabled=true.");
-   if (old.process().flatMap(process -> MemberVersion.parse(process.version())).filter(NacosReleases::alwaysShowsLoginPage).isPresent()) {
-    open.add("the console loses its login page, which Nacos shows from 2.2.2 on only with logins on. Turn them on, or put the console behind a proxy that asks for a login.");
-   }
-  }
-  if (PUBLISHED_SECRETS.stream().anyMatch(next.value(CompanionSettings.SECRET)::startsWith)) {
-   open.add("the token secret is a published one, with which anyone can sign an admin's token. After the upgrade, set %s on all servers to one output of 'openssl rand -base64 48'. Applications must then log in again.".formatted(CompanionSettings.SECRET));
-   if (next.value(CompanionSettings.IDENTITY_KEY).equals(DerivedIdentity.KEY)) {
-    open.add("the server identity is derived from that published secret. Set %s to a random text too.".formatted(CompanionSettings.IDENTITY_VALUE));
-   }
-  }
-  if (PUBLISHED_IDENTITIES.contains(next.value(CompanionSettings.IDENTITY_KEY) + "=" + next.value(CompanionSettings.IDENTITY_VALUE))) {
-   open.add("the server identity is a published one, and a call with that header needs no login. After the upgrade, set %s on all servers to one random text.".formatted(CompanionSettings.IDENTITY_VALUE));
-  }
-  if (Boolean.parseBoolean(next.value(CompanionSettings.TRUST_AGENT))) {
-   open.add("a call with the user agent Nacos-Server needs no login. After the upgrade, set %s=false on all servers.".formatted(CompanionSettings.TRUST_AGENT));
-  }
-  String routes = next.carried().properties().getOrDefault(ACTUATOR, "");
-  if (!MONITORING_ROUTES.containsAll(List.of(routes.split("\\s*,\\s*", -1)))) {
-   open.add("the actuator routes (%s) need no login, and some show settings or the heap. Set %s=prometheus,health.".formatted(routes, ACTUATOR));
-  }
-  return open.stream().map(PREFIX::concat).toList();
- }
+    /** One note for each, with its remedy and without any secret. */
+    static List<String> of(DatabaseSettings old, CompanionSettings next, boolean logins) {
+        List<String> open = new ArrayList<>();
+        if (!logins) {
+            open.add(
+                    "logins are off, so whoever reaches the ports can read and change everything."
+                            + " Give each application a user, and then set"
+                            + " nacos.core.auth.enabled=true.");
+            if (old.process()
+                    .flatMap(process -> MemberVersion.parse(process.version()))
+                    .filter(NacosReleases::alwaysShowsLoginPage)
+                    .isPresent()) {
+                open.add(
+                        "the console loses its login page, which Nacos shows from 2.2.2 on only"
+                                + " with logins on. Turn them on, or put the console behind a proxy"
+                                + " that asks for a login.");
+            }
+        }
+        if (PUBLISHED_SECRETS.stream().anyMatch(next.value(CompanionSettings.SECRET)::startsWith)) {
+            open.add(
+                    "the token secret is a published one, with which anyone can sign an admin's token. After the upgrade, set %s on all servers to one output of 'openssl rand -base64 48'. Applications must then log in again."
+                            .formatted(CompanionSettings.SECRET));
+            if (next.value(CompanionSettings.IDENTITY_KEY).equals(DerivedIdentity.KEY)) {
+                open.add(
+                        "the server identity is derived from that published secret. Set %s to a random text too."
+                                .formatted(CompanionSettings.IDENTITY_VALUE));
+            }
+        }
+        if (PUBLISHED_IDENTITIES.contains(
+                next.value(CompanionSettings.IDENTITY_KEY)
+                        + "="
+                        + next.value(CompanionSettings.IDENTITY_VALUE))) {
+            open.add(
+                    "the server identity is a published one, and a call with that header needs no login. After the upgrade, set %s on all servers to one random text."
+                            .formatted(CompanionSettings.IDENTITY_VALUE));
+        }
+        if (Boolean.parseBoolean(next.value(CompanionSettings.TRUST_AGENT))) {
+            open.add(
+                    "a call with the user agent Nacos-Server needs no login. After the upgrade, set %s=false on all servers."
+                            .formatted(CompanionSettings.TRUST_AGENT));
+        }
+        String routes = next.carried().properties().getOrDefault(ACTUATOR, "");
+        if (!MONITORING_ROUTES.containsAll(List.of(routes.split("\\s*,\\s*", -1)))) {
+            open.add(
+                    "the actuator routes (%s) need no login, and some show settings or the heap. Set %s=prometheus,health."
+                            .formatted(routes, ACTUATOR));
+        }
+        return open.stream().map(PREFIX::concat).toList();
+    }
 }

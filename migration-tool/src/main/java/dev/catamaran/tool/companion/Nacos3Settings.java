@@ -17,11 +17,11 @@ public final class Nacos3Settings {
     private Nacos3Settings() {}
 
     /**
- * Changes settings that have {@code server.port}.
- *
- * @param own the entries that the operator has set
- */
-static void convert(Map<String, String> settings, Map<String, String> own) {
+     * Changes settings that have {@code server.port}.
+     *
+     * @param own the entries that the operator has set
+     */
+    static void convert(Map<String, String> settings, Map<String, String> own) {
         // 3.x runs the console as a second web server, which would take the old keys too
         settings.put(PORT, requireNonNull(settings.remove("server.port")));
         String path = requireNonNull(settings.remove(CompanionSettings.CONTEXT_PATH));
@@ -29,8 +29,8 @@ static void convert(Map<String, String> settings, Map<String, String> own) {
         settings.put("nacos.console.remote.server.context-path", path);
         for (String api : List.of("admin", "console")) {
             // a reference, so that turning logins on later closes these too
-String key = AUTH + api + ".enabled";
-settings.put(key, own.getOrDefault(key, "${" + NacosProperties.LOGINS + "}"));
+            String key = AUTH + api + ".enabled";
+            settings.put(key, own.getOrDefault(key, "${" + NacosProperties.LOGINS + "}"));
             // operators' scripts, and the 2.x servers during the roll, call the old routes
             settings.putIfAbsent("nacos.core.api.compatibility." + api + ".enabled", "true");
         }

@@ -79,8 +79,13 @@ public record SettingsReport(
             if (read.process().isPresent()) {
                 ProcessSettings process = read.process().get();
                 findings.addAll(SettingsChecks.ofProcess(process, logins));
-LoginChanges.ldap(process).ifPresent(lost -> { settings.removeIf(one -> one.key().equals(lost.key())); settings.add(lost); });
-notes.addAll(Exposures.of(read, derived, logins));
+                LoginChanges.ldap(process)
+                        .ifPresent(
+                                lost -> {
+                                    settings.removeIf(one -> one.key().equals(lost.key()));
+                                    settings.add(lost);
+                                });
+                notes.addAll(Exposures.of(read, derived, logins));
                 SettingsChecks.legacyConsoleLogin(properties, logins)
                         .filter(lost -> !read.direct() || read.nacos1())
                         .ifPresent(settings::add);

@@ -418,11 +418,14 @@ final class RaftRules {
     }
 
     private Finding startFailed(Entry entry) {
-        Optional<Entry> read = story.newest(ReadRefused.class, entry.first())
-// an earlier start may have failed for another reason
-.filter(e -> e.last().plusMinutes(5).isAfter(entry.first()));
+        Optional<Entry> read =
+                story.newest(ReadRefused.class, entry.first())
+                        // an earlier start may have failed for another reason
+                        .filter(e -> e.last().plusMinutes(5).isAfter(entry.first()));
         return new Finding(
-                "start-failed", Severity.STUCK, read.isPresent() ? 8 : 0,
+                "start-failed",
+                Severity.STUCK,
+                read.isPresent() ? 8 : 0,
                 story.node(),
                 Times.of(entry),
                 "the server gave up starting: " + ((StartFailed) entry.event()).why(),
@@ -434,7 +437,10 @@ final class RaftRules {
                         .orElse("the last 'Caused by' before that line names the cause"),
                 List.of(entry.place()),
                 List.of(
-                        read.isPresent() ? "start the members one after another and wait for each: a start that fails"
-                                + " so succeeds once a leader is settled" : "remove that cause; for a missing table or column, run catamaran schema check --home HOME"));
+                        read.isPresent()
+                                ? "start the members one after another and wait for each: a start"
+                                        + " that fails so succeeds once a leader is settled"
+                                : "remove that cause; for a missing table or column, run catamaran"
+                                        + " schema check --home HOME"));
     }
 }

@@ -129,12 +129,16 @@ public final class NacosReleases {
     }
 
     /** Whether its console asks for a login even while logins are off. */
-public static boolean alwaysShowsLoginPage(MemberVersion release) { return !since(release, "2.2.2"); }
+    public static boolean alwaysShowsLoginPage(MemberVersion release) {
+        return !since(release, "2.2.2");
+    }
 
-/** Whether it binds to LDAP as the user who logs in, without searching first. */
-public static boolean bindsLdapUsersDirectly(MemberVersion release) { return between(release, "2.0.0", "2.1.0"); }
+    /** Whether it binds to LDAP as the user who logs in, without searching first. */
+    public static boolean bindsLdapUsersDirectly(MemberVersion release) {
+        return between(release, "2.0.0", "2.1.0");
+    }
 
-/** Whether it needs Java 17, and has the v3 admin API and a port for the console. */
+    /** Whether it needs Java 17, and has the v3 admin API and a port for the console. */
     public static boolean isNacos3(MemberVersion release) {
         return since(release, "3.0.0");
     }

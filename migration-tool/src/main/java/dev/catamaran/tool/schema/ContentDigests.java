@@ -1,50 +1,79 @@
 package dev.catamaran.tool.schema;
 
-import java.util.ArrayList;
-import java.sql.Connection;
 import dev.catamaran.tool.model.config.ContentKey;
-import java.util.List;
-import java.util.Objects;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Set;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
+
 /** Hashes what a MySQL database holds, so that it can be compared with what a server shows. */
 public final class ContentDigests {
- private ContentDigests() {}
+    private ContentDigests() {}
 
- /** The {@link ContentKey#digest digests} of all configs, namespaces, users, roles and permissions. */
- public static Set<String> of(NacosDatabase database) throws SchemaException {
-  Set<String> digests = new TreeSet<>();
-  try (Connection connection = database.connect(); Statement statement = connection.createStatement()) {
-   // the column is stale after an import by SQL, and the computed MD5 is wrong in a misdeclared character set
-   for (List<String> row : rows(statement, "tenant_id, group_id, data_id, md5, MD5(CONVERT(content USING utf8mb4))", "config_info")) {
-    ContentKey key = ContentKey.of(ContentKey.Type.CONFIG, row.subList(0, 3));
-    row.subList(3, 5).forEach(md5 -> digests.add(key.digest(ContentKey.comparableMd5(key.config().orElseThrow(), md5))));
-   }
-   add(digests, ContentKey.Type.NAMESPACE, rows(statement, "tenant_id", "tenant_info"));
-   add(digests, ContentKey.Type.USER, rows(statement, "username", "users"));
-   add(digests, ContentKey.Type.ROLE, rows(statement, "`role`, username", "roles"));
-   add(digests, ContentKey.Type.PERMISSION, rows(statement, "`role`, `resource`, `action`", "permissions"));
-  } catch (SQLException e) { throw database.failure(e); }
-  return digests;
- }
+    /**
+     * The {@link ContentKey#digest digests} of all configs, namespaces, users, roles and
+     * permissions.
+     */
+    public static Set<String> of(NacosDatabase database) throws SchemaException {
+        Set<String> digests = new TreeSet<>();
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            // the column is stale after an import by SQL, and the computed MD5 is wrong in a
+            // misdeclared character set
+            for (List<String> row :
+                    rows(
+                            statement,
+                            "tenant_id, group_id, data_id, md5, MD5(CONVERT(content USING"
+                                    + " utf8mb4))",
+                            "config_info")) {
+                ContentKey key = ContentKey.of(ContentKey.Type.CONFIG, row.subList(0, 3));
+                row.subList(3, 5)
+                        .forEach(
+                                md5 ->
+                                        digests.add(
+                                                key.digest(
+                                                        ContentKey.comparableMd5(
+                                                                key.config().orElseThrow(), md5))));
+            }
+            add(digests, ContentKey.Type.NAMESPACE, rows(statement, "tenant_id", "tenant_info"));
+            add(digests, ContentKey.Type.USER, rows(statement, "username", "users"));
+            add(digests, ContentKey.Type.ROLE, rows(statement, "`role`, username", "roles"));
+            add(
+                    digests,
+                    ContentKey.Type.PERMISSION,
+                    rows(statement, "`role`, `resource`, `action`", "permissions"));
+        } catch (SQLException e) {
+            throw database.failure(e);
+        }
+        return digests;
+    }
 
- private static void add(Set<String> digests, ContentKey.Type type, List<List<String>> rows) { rows.forEach(row -> digests.add(ContentKey.of(type, row).digest(""))); }
+    private static void add(Set<String> digests, ContentKey.Type type, List<List<String>> rows) {
+        rows.forEach(row -> digests.add(ContentKey.of(type, row).digest("")));
+    }
 
- private static List<List<String>> rows(Statement statement, String columns, String table) throws SQLException {
-  List<List<String>> rows = new ArrayList<>();
-  try (ResultSet result = statement.executeQuery("SELECT " + columns + " FROM " + table)) {
-   while (result.next()) {
-    List<String> row = new ArrayList<>();
-    for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) { row.add(Objects.requireNonNullElse(result.getString(column), "")); }
-    rows.add(row);
-   }
-  } catch (SQLException e) {
-   boolean noSuchTable = "42S02".equals(e.getSQLState());
-   if (!noSuchTable) { throw e; }
-  }
-  return rows;
- }
+    private static List<List<String>> rows(Statement statement, String columns, String table)
+            throws SQLException {
+        List<List<String>> rows = new ArrayList<>();
+        try (ResultSet result = statement.executeQuery("SELECT " + columns + " FROM " + table)) {
+            while (result.next()) {
+                List<String> row = new ArrayList<>();
+                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                    row.add(Objects.requireNonNullElse(result.getString(column), ""));
+                }
+                rows.add(row);
+            }
+        } catch (SQLException e) {
+            boolean noSuchTable = "42S02".equals(e.getSQLState());
+            if (!noSuchTable) {
+                throw e;
+            }
+        }
+        return rows;
+    }
 }

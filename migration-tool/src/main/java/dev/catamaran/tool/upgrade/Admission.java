@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import java.io.IOException;
-import java.util.stream.Collectors;
 import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -13,11 +11,13 @@ import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import dev.catamaran.tool.upgrade.plan.SwapPlanner;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides whether a run may begin, and with which steps. It changes no server. */
 public final class Admission {
@@ -30,9 +30,9 @@ public final class Admission {
     public record Unfinished(String id, JobProgress progress) {}
 
     /** The mark by which the check hands its security notes to the first step, one in each line. */
-static final String EXPOSURES = "exposures";
+    static final String EXPOSURES = "exposures";
 
-private final Observer observer;
+    private final Observer observer;
     private final Optional<Unfinished> unfinished;
     private final boolean takeOver;
 
@@ -61,9 +61,10 @@ private final Observer observer;
             if (resumed.get().rollback()) {
                 throw new StepFailedException(
                         "a rollback of this cluster has not ended. Finish it with catamaran upgrade"
-                                + " rollback, or add --take-over to upgrade from here"); }
-refuseAnotherInstallation(resumed.get());
-return resumed.get();
+                                + " rollback, or add --take-over to upgrade from here");
+            }
+            refuseAnotherInstallation(resumed.get());
+            return resumed.get();
         }
         CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
         result.notes().forEach(note -> observer.log().accept("  note: " + note));
@@ -80,32 +81,44 @@ return resumed.get();
                         ? Planner.upgrade(cluster, observer.file())
                         : SwapPlanner.upgrade(
                                 cluster, way, result, way == Way.ROLLING && writesTwice());
-String exposures = result.notes().stream().filter(note -> note.contains(Exposures.PREFIX)).collect(Collectors.joining("\n"));
-return JobProgress.of(false, steps, paused()).withMarks(marks -> marks.put(EXPOSURES, exposures));
+        String exposures =
+                result.notes().stream()
+                        .filter(note -> note.contains(Exposures.PREFIX))
+                        .collect(Collectors.joining("\n"));
+        return JobProgress.of(false, steps, paused())
+                .withMarks(marks -> marks.put(EXPOSURES, exposures));
     }
 
     /** A job is found by its addresses, which a cluster that was installed anew has too. */
-private void refuseAnotherInstallation(JobProgress progress) throws StepFailedException, InterruptedException {
- if (progress.done().isEmpty() || progress.current().isEmpty()) { return; }
- // a server that has just started may list the lock late
- if (!observer.poll("this job's lock", Duration.ofSeconds(10), this::lockIfSurelyAbsent).isEmpty()) {
-  throw new StepFailedException("job %s has not ended, but no server has its lock, so these addresses may have been installed anew. Add --take-over to check and plan from the present state".formatted(unfinished.orElseThrow().id()));
- }
-}
+    private void refuseAnotherInstallation(JobProgress progress)
+            throws StepFailedException, InterruptedException {
+        if (progress.done().isEmpty() || progress.current().isEmpty()) {
+            return;
+        }
+        // a server that has just started may list the lock late
+        if (!observer.poll("this job's lock", Duration.ofSeconds(10), this::lockIfSurelyAbsent)
+                .isEmpty()) {
+            throw new StepFailedException(
+                    "job %s has not ended, but no server has its lock, so these addresses may have been installed anew. Add --take-over to check and plan from the present state"
+                            .formatted(unfinished.orElseThrow().id()));
+        }
+    }
 
-private List<String> lockIfSurelyAbsent() {
- try {
-  for (String address : observer.file().addresses()) {
-   if (observer.cluster().read(address, Canary.LOCK).isPresent()) { return List.of(); }
-  }
-  return List.of("no server lists it");
- } catch (IOException unknown) {
-  // the job may have stopped that server, and must go on to start it
-  return List.of();
- }
-}
+    private List<String> lockIfSurelyAbsent() {
+        try {
+            for (String address : observer.file().addresses()) {
+                if (observer.cluster().read(address, Canary.LOCK).isPresent()) {
+                    return List.of();
+                }
+            }
+            return List.of("no server lists it");
+        } catch (IOException unknown) {
+            // the job may have stopped that server, and must go on to start it
+            return List.of();
+        }
+    }
 
-private void refuseUnfinishedRestart() throws StepFailedException {
+    private void refuseUnfinishedRestart() throws StepFailedException {
         if (resumed().filter(JobProgress::restarts).isPresent()) {
             throw new StepFailedException(
                     "a restart of this cluster has not ended. Finish it with catamaran upgrade"

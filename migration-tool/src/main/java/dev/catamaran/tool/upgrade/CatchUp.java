@@ -2,11 +2,9 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Baseline;
-import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Waits until a started Nacos server would answer clients as its peers do. It calls itself ready
@@ -65,6 +62,7 @@ record CatchUp(Observer observer, Gate gate, String node) {
         if (observer.file().hasConfigs()) {
             awaitConfigs(earlierConfigs);
         }
+        refreshLists();
         Inventory expected = observer.inventory(peer());
         Observer.Check agreement =
                 observer.agreement(Baseline.of(List.of(expected)), reading -> List.of());
@@ -76,23 +74,49 @@ record CatchUp(Observer observer, Gate gate, String node) {
     }
 
     /**
-     * A started server rebuilds a service's list only at its next change. Until then, Nacos 1.4
-     * lacks the persistent writes that it replayed, and Nacos 2.x the edits from a raft snapshot.
+     * Has Nacos 2.x apply the edits from its raft snapshots. Every service is refreshed, because no
+     * comparison shows an edit of an ephemeral instance's metadata.
+     */
+    void refreshLists() {
+        try {
+            if (observer.cluster().node(node).runsNacos2OrLater()) {
+                client().rebuildLists(
+                                node,
+                                observer.cluster()
+                                        .inventory(node)
+                                        .instances()
+                                        .map(InstanceRecord::service)
+                                        .distinct()
+                                        .toList());
+            }
+        } catch (IOException e) {
+            observer.log()
+                    .accept(
+                            "  warning: the lists of %s may lack operators' edits: %s"
+                                    .formatted(node, e.getMessage()));
+        }
+    }
+
+    /**
+     * Nacos 1.4 lists the persistent writes that it has replayed only after each service's next
+     * change.
      */
     private void rebuildLists(Inventory expected) {
+        if (observer.cluster().node(node).runsNacos2OrLater()) {
+            refreshLists();
+            return;
+        }
         try {
-            Stream<ServiceKey> behind =
-                    observer.cluster().node(node).runsNacos2OrLater()
-                            ? expected.registered().stream()
-                                    .filter(Edits::isEdited)
-                                    .map(InstanceRecord::service)
-                            : Agreement.differences(
+            client().rebuildLists(
+                            node,
+                            Agreement.differences(
                                             expected.records(),
                                             observer.cluster().inventory(node).records(),
                                             false)
                                     .stream()
-                                    .map(Difference::service);
-            client().rebuildLists(node, behind.distinct().toList());
+                                    .map(Difference::service)
+                                    .distinct()
+                                    .toList());
         } catch (IOException e) {
             // the comparison names whatever still differs
         }

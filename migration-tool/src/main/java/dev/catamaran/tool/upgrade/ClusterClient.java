@@ -86,5 +86,5 @@ public interface ClusterClient {
     /** The applications that these nodes know of, from a sample of services and configs. */
     List<Client> clients(List<String> nodes) throws IOException;
 
-ContentClient content();
+    ContentClient content();
 }

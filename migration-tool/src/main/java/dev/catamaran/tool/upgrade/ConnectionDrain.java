@@ -33,6 +33,9 @@ final class ConnectionDrain {
     /** For slower clients. It is short because applications that have ended never return. */
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(4);
 
+    /** The Python SDK repeats its registrations only every 30 s. */
+    private static final Duration RETURN_LIMIT_OF_OTHER_SDKS = Duration.ofSeconds(30);
+
     private final Observer observer;
     private final Watcher watcher;
     private final PushHold hold;
@@ -44,6 +47,7 @@ final class ConnectionDrain {
     private List<InstanceRecord> instances = List.of();
     private Runnable stopWatchdog = () -> {};
     private long heldSinceMs;
+    private Duration returnLimit = RETURN_LIMIT;
 
     ConnectionDrain(Observer observer, Watcher watcher, PushHold hold, boolean mayLoseEdits) {
         this.observer = observer;
@@ -92,6 +96,15 @@ final class ConnectionDrain {
             return true;
         }
         instances = observer.inventory(first.get(0).to()).registered();
+        returnLimit = RETURN_LIMIT;
+        for (String source : first.stream().map(ClientMove::from).distinct().toList()) {
+            if (!observer.retry(
+                    "the clients of " + source,
+                    CALL_LIMIT,
+                    () -> client().hasOnlyJavaClients(source))) {
+                returnLimit = RETURN_LIMIT_OF_OTHER_SDKS;
+            }
+        }
         guardEdits(servers);
         heldSinceMs = observer.ticker().nowMs();
         if (!hold.begin(servers)) {
@@ -205,8 +218,9 @@ final class ConnectionDrain {
                 });
         observer.poll(
                 "the clients to register again",
-                RETURN_LIMIT,
+                returnLimit,
                 () -> {
+                    extendHold();
                     for (String server : servers) {
                         if (client().instanceCount(server)
                                 < instanceCounts.getOrDefault(server, 0L)) {

@@ -6,18 +6,19 @@ import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+
 /** Reads what the servers hold in their config database. It changes nothing. */
 public interface ContentClient {
- /**
-  * Reads everything but the driver's canaries.
-  *
-  * @param askForBeta which configs to ask for their beta, which takes one call each
-  */
- Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException;
+    /**
+     * Reads everything but the driver's canaries.
+     *
+     * @param askForBeta which configs to ask for their beta, which takes one call each
+     */
+    Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException;
 
- /** The newest entries of a config's history. */
- List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) throws IOException;
+    /** The newest entries of a config's history. */
+    List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) throws IOException;
 
- /** Whether the user nacos can log in with the password nacos. */
- boolean takesDefaultPassword(String address) throws IOException;
+    /** Whether the user nacos can log in with the password nacos. */
+    boolean takesDefaultPassword(String address) throws IOException;
 }

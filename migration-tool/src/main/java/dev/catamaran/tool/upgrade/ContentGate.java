@@ -1,95 +1,153 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.ArrayList;
-import dev.catamaran.tool.upgrade.plan.Baseline;
-import java.util.Comparator;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.model.config.ContentKey;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Content;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import dev.catamaran.tool.upgrade.plan.Step;
 import java.util.TreeSet;
+
 /**
  * Compares a server's content with the last reading that passed. A config may differ if its history
- * has a change since then. Nacos keeps no history of the rest, so any removal needs the operator's consent.
+ * has a change since then. Nacos keeps no history of the rest, so any removal needs the operator's
+ * consent.
  */
 record ContentGate(Observer observer, RunningJob job, Step step, boolean accepted) {
- /** With this many differences proved, asking for more histories only burdens the server. */
- private static final int ENOUGH = 100;
+    /** With this many differences proved, asking for more histories only burdens the server. */
+    private static final int ENOUGH = 100;
 
- private static final Duration READ_LIMIT = Duration.ofSeconds(30);
+    private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
- private ContentClient client() { return observer.cluster().content(); }
+    private ContentClient client() {
+        return observer.cluster().content();
+    }
 
- private boolean mergesPublic() { return !step.to().isEmpty() && NacosReleases.isNacos3(NacosReleases.version(step.to())); }
+    private boolean mergesPublic() {
+        return !step.to().isEmpty() && NacosReleases.isNacos3(NacosReleases.version(step.to()));
+    }
 
- /** Returns what the step's summary should add. */
- String pass() throws IOException, StepFailedException, InterruptedException {
-  Optional<Content> saved = step.kind() == Step.Kind.PREFLIGHT ? Optional.empty() : job.store().content();
-  if (!observer.file().hasConfigs() || (saved.isPresent() && !step.endangersContent())) { return ""; }
-  String node = job.mark(JobProgress.NODE).orElse(observer.file().addresses().get(0));
-  // lost content may be the very reason for a rollback
-  boolean onlyReports = accepted || job.progress().rollback();
-  List<Comparison> result = new ArrayList<>();
-  List<String> unreadable = observer.poll("the content of " + node, READ_LIMIT, () -> {
-    result.add(saved.isPresent() ? compare(saved.get(), node) : new Comparison(client().read(node, config -> true), Set.of()));
-    return List.of();
-  });
-  if (result.isEmpty()) {
-   if (onlyReports) { return "; the content was not compared: " + unreadable.get(0); }
-   throw new StepFailedException.UndoWouldNotHelp("the content of %s cannot be read: %s\nRepair that, or go on without the comparison by --accept %s".formatted(node, unreadable.get(0), Content.CHANGED));
-  }
-  Content now = result.get(0).now();
-  Set<String> differences = result.get(0).differences();
-  if (!differences.isEmpty() && !onlyReports) { throw failure(saved.orElseThrow(), node, differences); }
-  job.store().saveContent(now);
-  return "; %s were %s%s".formatted(saved.orElse(now).counts(now, Set.of(ContentKey.Type.values())), saved.isPresent() ? "compared" : "recorded", differences.isEmpty() ? "" : ", and differ: " + Baseline.some(differences));
- }
+    /** Returns what the step's summary should add. */
+    String pass() throws IOException, StepFailedException, InterruptedException {
+        Optional<Content> saved =
+                step.kind() == Step.Kind.PREFLIGHT ? Optional.empty() : job.store().content();
+        if (!observer.file().hasConfigs() || (saved.isPresent() && !step.endangersContent())) {
+            return "";
+        }
+        String node = job.mark(JobProgress.NODE).orElse(observer.file().addresses().get(0));
+        // lost content may be the very reason for a rollback
+        boolean onlyReports = accepted || job.progress().rollback();
+        List<Comparison> result = new ArrayList<>();
+        List<String> unreadable =
+                observer.poll(
+                        "the content of " + node,
+                        READ_LIMIT,
+                        () -> {
+                            result.add(
+                                    saved.isPresent()
+                                            ? compare(saved.get(), node)
+                                            : new Comparison(
+                                                    client().read(node, config -> true), Set.of()));
+                            return List.of();
+                        });
+        if (result.isEmpty()) {
+            if (onlyReports) {
+                return "; the content was not compared: " + unreadable.get(0);
+            }
+            throw new StepFailedException.UndoWouldNotHelp(
+                    "the content of %s cannot be read: %s\nRepair that, or go on without the comparison by --accept %s"
+                            .formatted(node, unreadable.get(0), Content.CHANGED));
+        }
+        Content now = result.get(0).now();
+        Set<String> differences = result.get(0).differences();
+        if (!differences.isEmpty() && !onlyReports) {
+            throw failure(saved.orElseThrow(), node, differences);
+        }
+        job.store().saveContent(now);
+        return "; %s were %s%s"
+                .formatted(
+                        saved.orElse(now).counts(now, Set.of(ContentKey.Type.values())),
+                        saved.isPresent() ? "compared" : "recorded",
+                        differences.isEmpty() ? "" : ", and differ: " + Baseline.some(differences));
+    }
 
- private record Comparison(Content now, Set<String> differences) {}
+    private record Comparison(Content now, Set<String> differences) {}
 
- /** A deletion between two pages hides another config, so a difference must show twice. */
- private Comparison compare(Content before, String node) throws IOException {
-  Comparison first = compareOnce(before, node);
-  if (first.differences().isEmpty()) { return first; }
-  Comparison second = compareOnce(before, node);
-  second.differences().retainAll(first.differences());
-  return second;
- }
+    /** A deletion between two pages hides another config, so a difference must show twice. */
+    private Comparison compare(Content before, String node) throws IOException {
+        Comparison first = compareOnce(before, node);
+        if (first.differences().isEmpty()) {
+            return first;
+        }
+        Comparison second = compareOnce(before, node);
+        second.differences().retainAll(first.differences());
+        return second;
+    }
 
- private Comparison compareOnce(Content before, String node) throws IOException {
-  Content now = client().read(node, config -> before.md5(new ContentKey(ContentKey.Type.BETA, config.indexKey()), mergesPublic()).isPresent());
-  Set<String> differences = new TreeSet<>();
-  for (ContentKey key : before.differingIn(now, mergesPublic()).stream().sorted(Comparator.comparing(ContentKey::encoded)).toList()) {
-   boolean missing = now.md5(key, mergesPublic()).isEmpty();
-   if (key.config().isEmpty() || (differences.size() < ENOUGH && !wasPublished(key, missing, before, node))) {
-    differences.add(key + (missing ? " is missing" : " has another MD5"));
-   }
-  }
-  return new Comparison(now, differences);
- }
+    private Comparison compareOnce(Content before, String node) throws IOException {
+        Content now =
+                client().read(
+                                node,
+                                config ->
+                                        before.md5(
+                                                        new ContentKey(
+                                                                ContentKey.Type.BETA,
+                                                                config.indexKey()),
+                                                        mergesPublic())
+                                                .isPresent());
+        Set<String> differences = new TreeSet<>();
+        for (ContentKey key :
+                before.differingIn(now, mergesPublic()).stream()
+                        .sorted(Comparator.comparing(ContentKey::encoded))
+                        .toList()) {
+            boolean missing = now.md5(key, mergesPublic()).isEmpty();
+            if (key.config().isEmpty()
+                    || (differences.size() < ENOUGH && !wasPublished(key, missing, before, node))) {
+                differences.add(key + (missing ? " is missing" : " has another MD5"));
+            }
+        }
+        return new Comparison(now, differences);
+    }
 
- private boolean wasPublished(ContentKey key, boolean missing, Content before, String node) throws IOException {
-  ConfigKey config = key.config().orElseThrow();
-  if (!missing && step.crossesTo3x() && Content.isInMergedNamespace(config)) {
-   // 2.x and 3.x file this namespace's history under different ids, and each shows only its own
-   return true;
-  }
-  boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
-  return client().history(node, config).stream().anyMatch(change -> change.id() > before.historyId() && (change.deletesConfig() || !needsDelete));
- }
+    private boolean wasPublished(ContentKey key, boolean missing, Content before, String node)
+            throws IOException {
+        ConfigKey config = key.config().orElseThrow();
+        if (!missing && step.crossesTo3x() && Content.isInMergedNamespace(config)) {
+            // 2.x and 3.x file this namespace's history under different ids, and each shows only
+            // its own
+            return true;
+        }
+        boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
+        return client().history(node, config).stream()
+                .anyMatch(
+                        change ->
+                                change.id() > before.historyId()
+                                        && (change.deletesConfig() || !needsDelete));
+    }
 
- /** An undo helps only if another server still has the content. */
- private StepFailedException failure(Content before, String node, Set<String> differences) throws IOException {
-  StepFailedException failure = new StepFailedException("the content at " + node + " is not what it was", List.copyOf(differences));
-  Optional<String> peer = observer.file().addresses().stream().filter(other -> !other.equals(node)).findFirst();
-  return peer.isPresent() && compare(before, peer.get()).differences().isEmpty()
-   ? new StepFailedException(failure.getMessage() + "\nThe other servers have it. Compare their database settings")
-   : new StepFailedException.UndoWouldNotHelp("%s\nRestore it from the backup that the report names, and go on. If your operators made these changes, add --accept %s".formatted(failure.getMessage(), Content.CHANGED));
- }
+    /** An undo helps only if another server still has the content. */
+    private StepFailedException failure(Content before, String node, Set<String> differences)
+            throws IOException {
+        StepFailedException failure =
+                new StepFailedException(
+                        "the content at " + node + " is not what it was", List.copyOf(differences));
+        Optional<String> peer =
+                observer.file().addresses().stream()
+                        .filter(other -> !other.equals(node))
+                        .findFirst();
+        return peer.isPresent() && compare(before, peer.get()).differences().isEmpty()
+                ? new StepFailedException(
+                        failure.getMessage()
+                                + "\nThe other servers have it. Compare their database settings")
+                : new StepFailedException.UndoWouldNotHelp(
+                        "%s\nRestore it from the backup that the report names, and go on. If your operators made these changes, add --accept %s"
+                                .formatted(failure.getMessage(), Content.CHANGED));
+    }
 }

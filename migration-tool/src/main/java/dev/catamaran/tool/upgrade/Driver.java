@@ -261,8 +261,10 @@ public final class Driver {
             if (i == steps.size() - 1 && !job.progress().restarts()) {
                 job.once(CommandName.HAND_BACK, file.addresses().get(0));
             }
-            if (i == last) { job.requireSameAfterReboot(); }
-job.update(progress -> progress.withDone(result));
+            if (i == last) {
+                job.requireSameAfterReboot();
+            }
+            job.update(progress -> progress.withDone(result));
             observer.log()
                     .accept(
                             "  done in %d s: %s"
@@ -385,8 +387,10 @@ job.update(progress -> progress.withDone(result));
 
     private void preflight(Step step)
             throws IOException, StepFailedException, InterruptedException {
-        job.mark(Admission.EXPOSURES).stream().flatMap(String::lines).forEach(note -> watcher.record(Event.Kind.EXPOSURE, note));
-// a restart needs nothing installed on the nodes
+        job.mark(Admission.EXPOSURES).stream()
+                .flatMap(String::lines)
+                .forEach(note -> watcher.record(Event.Kind.EXPOSURE, note));
+        // a restart needs nothing installed on the nodes
         for (String node : job.progress().restarts() ? List.<String>of() : file.addresses()) {
             job.once(CommandName.CHECK_NODE, node);
         }

@@ -1,9 +1,9 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -192,7 +192,8 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
                     : new StepFailedException.UndoWouldNotHelp(String.valueOf(failed.getMessage()));
         }
         return summary(before, before.missingFrom(last))
-                + (step.endangersEdits() ? requireEdits(before.edits(), last) : "") + new ContentGate(observer, job, step, accepted.contains(Content.CHANGED)).pass();
+                + (step.endangersEdits() ? requireEdits(before.edits(), last) : "")
+                + new ContentGate(observer, job, step, accepted.contains(Content.CHANGED)).pass();
     }
 
     /**

@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Content;
-import java.util.Optional;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
+import java.util.Optional;
 
 /** What one job keeps across a kill of its driver. A save is durable when it returns. */
 public interface JobStore {
@@ -39,8 +39,8 @@ public interface JobStore {
 
     RegistryTable carried() throws IOException;
 
-void saveContent(Content content) throws IOException;
+    void saveContent(Content content) throws IOException;
 
-/** The last one saved; none before the first gate, and in jobs of earlier releases. */
-Optional<Content> content() throws IOException;
+    /** The last one saved; none before the first gate, and in jobs of earlier releases. */
+    Optional<Content> content() throws IOException;
 }

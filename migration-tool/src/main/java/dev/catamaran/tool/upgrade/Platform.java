@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
-import java.io.IOException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,9 +61,11 @@ public interface Platform {
     }
 
     /** Why a reboot would start other servers than those that run, each with its remedy. */
-default List<String> bootProblems() throws IOException, InterruptedException { return List.of(); }
+    default List<String> bootProblems() throws IOException, InterruptedException {
+        return List.of();
+    }
 
-default TrafficControl traffic() {
+    default TrafficControl traffic() {
         return TrafficControl.NONE;
     }
 

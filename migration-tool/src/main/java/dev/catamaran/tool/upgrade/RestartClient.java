@@ -24,12 +24,15 @@ public interface RestartClient {
     List<String> introducePeers(String address, List<String> peers) throws IOException;
 
     /** Has a member relay no config call to this server; an empty one ends that. */
-void avoidUpstream(String member, String server) throws IOException;
+    void avoidUpstream(String member, String server) throws IOException;
 
-void transferLeader(String address, String group, String successor) throws IOException;
+    void transferLeader(String address, String group, String successor) throws IOException;
 
     /** The ids of the gRPC connections that clients have to a server. */
     List<String> connections(String address) throws IOException;
+
+    /** Whether all those connections are of the Java SDK. */
+    boolean hasOnlyJavaClients(String address) throws IOException;
 
     void move(List<ClientMove> moves) throws IOException;
 

@@ -179,8 +179,10 @@ final class RestartSequence {
         } else if (isCluster()) {
             fence.restrict(node, server.isNacos1() ? Access.DRIVER : Access.PEERS);
         }
-        if (server.start() == CommandName.START_NACOS2) { avoidUpstream(node); }
-job.start(server.start(), server.stop(), node, answers);
+        if (server.start() == CommandName.START_NACOS2) {
+            avoidUpstream(node);
+        }
+        job.start(server.start(), server.stop(), node, answers);
         fence.renew();
         watcher.follow(server.start(), node);
         job.awaitStart(server.start(), node, answers);
@@ -220,6 +222,7 @@ job.start(server.start(), server.stop(), node, answers);
                     });
             new CatchUp(observer, gate, node).await(configsBeforeStop);
         } else if (!isCluster()) {
+            new CatchUp(observer, gate, node).refreshLists();
             gate.restoreEdits(node);
         }
         if (!isUndo()) {
@@ -228,8 +231,10 @@ job.start(server.start(), server.stop(), node, answers);
             }
             gate.requireFingerprint();
         }
-        if (step.kind() == Step.Kind.NACOS2) { avoidUpstream(""); }
-if (joins) {
+        if (step.kind() == Step.Kind.NACOS2) {
+            avoidUpstream("");
+        }
+        if (joins) {
             fence.open(node);
         }
         gate.settle(step, readySinceMs);
@@ -263,16 +268,20 @@ if (joins) {
     }
 
     /** The fence admits members, which would relay their clients' config reads through it. */
-private void avoidUpstream(String server) throws StepFailedException, InterruptedException {
- if (observer.file().hasConfigs()) {
- observer.await("the members to change their config upstream", () -> {
-  for (String member : observer.state().running(Software.CATAMARAN)) { observer.cluster().restarts().avoidUpstream(member, server); }
-  return List.of();
- });
- }
-}
+    private void avoidUpstream(String server) throws StepFailedException, InterruptedException {
+        if (observer.file().hasConfigs()) {
+            observer.await(
+                    "the members to change their config upstream",
+                    () -> {
+                        for (String member : observer.state().running(Software.CATAMARAN)) {
+                            observer.cluster().restarts().avoidUpstream(member, server);
+                        }
+                        return List.of();
+                    });
+        }
+    }
 
-/** The reload matters to clients that no fence keeps away. */
+    /** The reload matters to clients that no fence keeps away. */
     private void helpStartingServer(String node, ExpiryPause pause) {
         try {
             if (observer.file().hasConfigs()) {

@@ -46,14 +46,18 @@ final class RunningJob {
     }
 
     /** Fails unless a reboot would start the servers that run now. */
-void requireSameAfterReboot() throws StepFailedException, InterruptedException {
- List<String> problems = observer.poll("the units that start at boot", Duration.ZERO, platform::bootProblems);
- if (!problems.isEmpty()) {
-  throw new StepFailedException.UndoWouldNotHelp("the step has passed its gate, but a reboot could break the cluster:\n  " + String.join("\n  ", problems));
- }
-}
+    void requireSameAfterReboot() throws StepFailedException, InterruptedException {
+        List<String> problems =
+                observer.poll(
+                        "the units that start at boot", Duration.ZERO, platform::bootProblems);
+        if (!problems.isEmpty()) {
+            throw new StepFailedException.UndoWouldNotHelp(
+                    "the step has passed its gate, but a reboot could break the cluster:\n  "
+                            + String.join("\n  ", problems));
+        }
+    }
 
-void update(UnaryOperator<JobProgress> change) throws IOException {
+    void update(UnaryOperator<JobProgress> change) throws IOException {
         JobProgress changed = change.apply(progress);
         store.save(changed);
         progress = changed;

@@ -20,15 +20,20 @@ public sealed class StepFailedException extends Exception {
     }
 
     /** A command has failed, or was killed for its time. */
-public static final class CommandFailed extends StepFailedException {
- private final int exitCode;
+    public static final class CommandFailed extends StepFailedException {
+        private final int exitCode;
 
- public CommandFailed(String message, int exitCode) { super(message); this.exitCode = exitCode; }
+        public CommandFailed(String message, int exitCode) {
+            super(message);
+            this.exitCode = exitCode;
+        }
 
- public int exitCode() { return exitCode; }
-}
+        public int exitCode() {
+            return exitCode;
+        }
+    }
 
-/** Checks have found reasons not to begin. */
+    /** Checks have found reasons not to begin. */
     public static final class Refused extends StepFailedException {
 
         private final transient List<Finding> findings;

@@ -1,70 +1,126 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.ArrayList;
+import dev.catamaran.tool.companion.LoginChanges;
+import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
-import java.util.stream.Collectors;
 import dev.catamaran.tool.upgrade.plan.Content;
-import dev.catamaran.tool.model.config.ContentKey;
-import java.time.Duration;
-import java.util.EnumSet;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import dev.catamaran.tool.companion.LoginChanges;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * Checks that the database which the next servers would use holds what the running one serves. The
  * server is read before and after the database, and only what stayed the same is compared.
  */
 final class StoreCheck {
- private final Observer observer;
- private final String server;
- private final Set<String> accepted;
- private Optional<Content> before = Optional.empty();
- private List<String> unreadable = List.of();
+    private final Observer observer;
+    private final String server;
+    private final Set<String> accepted;
+    private Optional<Content> before = Optional.empty();
+    private List<String> unreadable = List.of();
 
- StoreCheck(Observer observer, Set<String> accepted) {
-  this.observer = observer;
-  this.server = observer.file().addresses().get(0);
-  this.accepted = accepted;
- }
-
- /** Takes the first reading. */
- void begin() throws StepFailedException, InterruptedException { before = read(); }
-
- private Optional<Content> read() throws StepFailedException, InterruptedException {
-  List<Content> read = new ArrayList<>();
-  unreadable = observer.poll("the content of " + server, Duration.ZERO, () -> {
-   read.add(observer.cluster().content().read(server, config -> false));
-   return List.of();
-  });
-  return read.stream().findFirst();
- }
-
- /** The settings whose loss is accepted, or harms nobody. */
- Set<String> dispensable() {
-  Set<String> keys = new HashSet<>(accepted);
-  before.filter(content -> !content.mayHaveLdapUsers()).ifPresent(content -> keys.add(LoginChanges.LDAP_PATTERN));
-  return keys;
- }
-
- /** Judges the digests of each node's database. */
- CheckResult end(Map<String, Set<String>> stores) throws StepFailedException, InterruptedException {
-  Optional<Content> after = before.isEmpty() || stores.isEmpty() ? Optional.empty() : read();
-  List<Finding> findings = new ArrayList<>();
-  unreadable.stream().limit(1).forEach(why -> findings.add(new Finding(server, "content-unreadable", why, "give the driver an admin's login. To upgrade without comparing configs and users, add --accept " + Content.CHANGED)));
-  after.ifPresent(later -> stores.forEach((node, digests) -> {
-    Set<String> lacking = before.orElseThrow().lackingIn(digests, later).stream().map(ContentKey::toString).collect(Collectors.toSet());
-    if (!lacking.isEmpty()) {
-     findings.add(new Finding(node, "store-differs", "the database that its settings name does not hold what the running server serves: " + Baseline.some(lacking), "make the settings name the store that the server really uses, which may be its embedded Derby"));
+    StoreCheck(Observer observer, Set<String> accepted) {
+        this.observer = observer;
+        this.server = observer.file().addresses().get(0);
+        this.accepted = accepted;
     }
-  }));
-  if (findings.isEmpty()) {
-   return new CheckResult(List.of(), after.stream().map(later -> "The database holds what the server serves: %s.".formatted(later.counts(later, EnumSet.complementOf(EnumSet.of(ContentKey.Type.BETA))))).toList());
-  }
-  return accepted.contains(unreadable.isEmpty() ? "store-differs" : Content.CHANGED) ? new CheckResult(List.of(), findings.stream().map(finding -> "Accepted: " + finding.evidence()).toList()) : CheckResult.of(findings);
- }
+
+    /** Takes the first reading. */
+    void begin() throws StepFailedException, InterruptedException {
+        before = read();
+    }
+
+    private Optional<Content> read() throws StepFailedException, InterruptedException {
+        List<Content> read = new ArrayList<>();
+        unreadable =
+                observer.poll(
+                        "the content of " + server,
+                        Duration.ZERO,
+                        () -> {
+                            read.add(observer.cluster().content().read(server, config -> false));
+                            return List.of();
+                        });
+        return read.stream().findFirst();
+    }
+
+    /** The settings whose loss is accepted, or harms nobody. */
+    Set<String> dispensable() {
+        Set<String> keys = new HashSet<>(accepted);
+        before.filter(content -> !content.mayHaveLdapUsers())
+                .ifPresent(content -> keys.add(LoginChanges.LDAP_PATTERN));
+        return keys;
+    }
+
+    /** Judges the digests of each node's database. */
+    CheckResult end(Map<String, Set<String>> stores)
+            throws StepFailedException, InterruptedException {
+        Optional<Content> after = before.isEmpty() || stores.isEmpty() ? Optional.empty() : read();
+        List<Finding> findings = new ArrayList<>();
+        unreadable.stream()
+                .limit(1)
+                .forEach(
+                        why ->
+                                findings.add(
+                                        new Finding(
+                                                server,
+                                                "content-unreadable",
+                                                why,
+                                                "give the driver an admin's login. To upgrade"
+                                                    + " without comparing configs and users, add"
+                                                    + " --accept "
+                                                        + Content.CHANGED)));
+        after.ifPresent(
+                later ->
+                        stores.forEach(
+                                (node, digests) -> {
+                                    Set<String> lacking =
+                                            before.orElseThrow().lackingIn(digests, later).stream()
+                                                    .map(ContentKey::toString)
+                                                    .collect(Collectors.toSet());
+                                    if (!lacking.isEmpty()) {
+                                        findings.add(
+                                                new Finding(
+                                                        node,
+                                                        "store-differs",
+                                                        "the database that its settings name does"
+                                                            + " not hold what the running server"
+                                                            + " serves: "
+                                                                + Baseline.some(lacking),
+                                                        "make the settings name the store that the"
+                                                            + " server really uses, which may be"
+                                                            + " its embedded Derby"));
+                                    }
+                                }));
+        if (findings.isEmpty()) {
+            return new CheckResult(
+                    List.of(),
+                    after.stream()
+                            .map(
+                                    later ->
+                                            "The database holds what the server serves: %s."
+                                                    .formatted(
+                                                            later.counts(
+                                                                    later,
+                                                                    EnumSet.complementOf(
+                                                                            EnumSet.of(
+                                                                                    ContentKey.Type
+                                                                                            .BETA)))))
+                            .toList());
+        }
+        return accepted.contains(unreadable.isEmpty() ? "store-differs" : Content.CHANGED)
+                ? new CheckResult(
+                        List.of(),
+                        findings.stream()
+                                .map(finding -> "Accepted: " + finding.evidence())
+                                .toList())
+                : CheckResult.of(findings);
+    }
 }

@@ -51,11 +51,12 @@ record Undo(
     }
 
     /** A stop that has failed may still have ended its server. */
-private boolean hasStopped(CommandName stop, String node) {
- return job.hasRun(stop, node) || (job.hasBegun(stop, node) && observer.cluster().node(node).runs(Software.NONE));
-}
+    private boolean hasStopped(CommandName stop, String node) {
+        return job.hasRun(stop, node)
+                || (job.hasBegun(stop, node) && observer.cluster().node(node).runs(Software.NONE));
+    }
 
-Result run(Step step, String cause)
+    Result run(Step step, String cause)
             throws IOException, StepFailedException, InterruptedException {
         watcher.disarm();
         job.setMark(CAUSE, cause);

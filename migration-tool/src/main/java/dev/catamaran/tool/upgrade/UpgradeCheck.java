@@ -97,10 +97,18 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                         .orElse(0);
         List<String> notes = inventory.map(UpgradeCheck::parameterCheckNote).orElse(List.of());
         StoreCheck store = new StoreCheck(observer, accepted);
-boolean hasContent = healthy && inventory.isPresent() && observer.file().hasConfigs();
-if (hasContent) { store.begin(); }
-CheckResult result = new CheckResult(findings, notes).and(platform.check(cluster, instances, store.dispensable()));
-if (hasContent) { result = result.and(store.end(result.stores())).and(new CheckResult(List.of(), defaultPasswordNote())); }
+        boolean hasContent = healthy && inventory.isPresent() && observer.file().hasConfigs();
+        if (hasContent) {
+            store.begin();
+        }
+        CheckResult result =
+                new CheckResult(findings, notes)
+                        .and(platform.check(cluster, instances, store.dispensable()));
+        if (hasContent) {
+            result =
+                    result.and(store.end(result.stores()))
+                            .and(new CheckResult(List.of(), defaultPasswordNote()));
+        }
         if (observer.file().way() != Way.SINGLE) {
             result = result.and(new CheckResult(List.of(), platform.traffic().describe()));
         }
@@ -115,12 +123,23 @@ if (hasContent) { result = result.and(store.end(result.stores())).and(new CheckR
     }
 
     private List<String> defaultPasswordNote() {
- try {
-  return observer.cluster().content().takesDefaultPassword(observer.file().addresses().get(0)) ? List.of(Exposures.PREFIX + "the user nacos has the default password. Change it in the console, and in the applications that use it.") : List.of();
- } catch (IOException e) { return List.of("Whether the user nacos has the default password is unknown: " + e.getMessage()); }
-}
+        try {
+            return observer.cluster()
+                            .content()
+                            .takesDefaultPassword(observer.file().addresses().get(0))
+                    ? List.of(
+                            Exposures.PREFIX
+                                    + "the user nacos has the default password. Change it in the"
+                                    + " console, and in the applications that use it.")
+                    : List.of();
+        } catch (IOException e) {
+            return List.of(
+                    "Whether the user nacos has the default password is unknown: "
+                            + e.getMessage());
+        }
+    }
 
-private CheckResult clients() {
+    private CheckResult clients() {
         try {
             List<Client> clients = observer.cluster().clients(observer.file().addresses());
             return new CheckResult(

@@ -92,41 +92,70 @@ class SettingsReportTest {
     }
 
     @ParameterizedTest
-@CsvSource({
- "2.0.3, nacos.core.auth.default.token.secret.key=SecretKey012345678901234567890123456789012345678901234567890123456789, token secret is a published one",
- "2.0.3, nacos.core.auth.server.identity.value=security, identity is a published one",
- "2.0.3, nacos.core.auth.enable.userAgentAuthWhite=true, user agent",
- "1.4.1, management.endpoints.web.exposure.include=env, actuator routes (env)",
- "2.2.1, nacos.core.auth.enabled=false, loses its login page",
- "2.2.3, nacos.core.auth.enabled=false, logins are off"})
-void whatStaysOpenIsNamedWithoutItsSecret(String version, String line, String note) throws Exception {
- release = version;
- String closed = """
-  nacos.core.auth.enabled=true
-  nacos.core.auth.enable.userAgentAuthWhite=false
-  nacos.core.auth.server.identity.key=serverIdentity
-  nacos.core.auth.server.identity.value=hidden
-  management.endpoints.web.exposure.include=health, prometheus
-  """;
- assertThat(report(process(closed, "", "")).notes()).isEmpty();
- assertThat(report(process(closed + line, "", "")).notes().toString()).contains(note).doesNotContain("SecretKey0", "hidden");
-}
+    @CsvSource({
+        "2.0.3,"
+            + " nacos.core.auth.default.token.secret.key=SecretKey012345678901234567890123456789012345678901234567890123456789,"
+            + " token secret is a published one",
+        "2.0.3, nacos.core.auth.server.identity.value=security, identity is a published one",
+        "2.0.3, nacos.core.auth.enable.userAgentAuthWhite=true, user agent",
+        "1.4.1, management.endpoints.web.exposure.include=env, actuator routes (env)",
+        "2.2.1, nacos.core.auth.enabled=false, loses its login page",
+        "2.2.3, nacos.core.auth.enabled=false, logins are off"
+    })
+    void whatStaysOpenIsNamedWithoutItsSecret(String version, String line, String note)
+            throws Exception {
+        release = version;
+        String closed =
+                """
+                nacos.core.auth.enabled=true
+                nacos.core.auth.enable.userAgentAuthWhite=false
+                nacos.core.auth.server.identity.key=serverIdentity
+                nacos.core.auth.server.identity.value=hidden
+                management.endpoints.web.exposure.include=health, prometheus
+                """;
+        assertThat(report(process(closed, "", "")).notes()).isEmpty();
+        assertThat(report(process(closed + line, "", "")).notes().toString())
+                .contains(note)
+                .doesNotContain("SecretKey0", "hidden");
+    }
 
-@ParameterizedTest
-@CsvSource({"2.0.3, '', true", "2.0.3, basedc userDn password filter.prefix, false", "2.2.3, '', false"})
-void theLdapSettingsOf20NeedASearchAccount(String version, String keys, boolean lost) throws Exception {
- release = version;
- String lines = "nacos.core.auth.system.type=ldap\n" + keys.replaceAll("\\S+", "nacos.core.auth.ldap.$0=x\n");
- assertThat(report(process(lines, LOGINS, "")).settings().stream().anyMatch(one -> one.needsAccept() && one.key().equals(LoginChanges.LDAP_PATTERN))).isEqualTo(lost);
-}
+    @ParameterizedTest
+    @CsvSource({
+        "2.0.3, '', true",
+        "2.0.3, basedc userDn password filter.prefix, false",
+        "2.2.3, '', false"
+    })
+    void theLdapSettingsOf20NeedASearchAccount(String version, String keys, boolean lost)
+            throws Exception {
+        release = version;
+        String lines =
+                "nacos.core.auth.system.type=ldap\n"
+                        + keys.replaceAll("\\S+", "nacos.core.auth.ldap.$0=x\n");
+        assertThat(
+                        report(process(lines, LOGINS, "")).settings().stream()
+                                .anyMatch(
+                                        one ->
+                                                one.needsAccept()
+                                                        && one.key()
+                                                                .equals(LoginChanges.LDAP_PATTERN)))
+                .isEqualTo(lost);
+    }
 
-@Test
-void nacos3KeepsAnOperatorsLoginSwitchAndLetsTheOtherFollow() throws Exception {
- release = "2.5.1";
- assertThat(new ImageVariables(process("nacos.core.auth.admin.enabled=true", "", ""), "3.0.3").nacos2().get("SPRING_APPLICATION_JSON")).contains("auth.admin.enabled\":\"true", "auth.console.enabled\":\"${nacos.core.auth.enabled}");
-}
+    @Test
+    void nacos3KeepsAnOperatorsLoginSwitchAndLetsTheOtherFollow() throws Exception {
+        release = "2.5.1";
+        assertThat(
+                        new ImageVariables(
+                                        process("nacos.core.auth.admin.enabled=true", "", ""),
+                                        "3.0.3")
+                                .nacos2()
+                                .get("SPRING_APPLICATION_JSON"))
+                .contains(
+                        "auth.admin.enabled\":\"true",
+                        "auth.console.enabled\":\"${nacos.core.auth.enabled}");
+    }
 
-@Test
+    @Test
     void nacos2GetsWhatTheProcessHad() throws Exception {
         ProcessSettings process =
                 process(
@@ -265,7 +294,11 @@ void nacos3KeepsAnOperatorsLoginSwitchAndLetsTheOtherFollow() throws Exception {
         SettingsReport open = report(process("", "", ""));
 
         assertThat(open.findings()).isEmpty();
-        assertThat(open.notes()).filteredOn(note -> !note.startsWith(Exposures.PREFIX)).singleElement().asString().contains("was changed");
+        assertThat(open.notes())
+                .filteredOn(note -> !note.startsWith(Exposures.PREFIX))
+                .singleElement()
+                .asString()
+                .contains("was changed");
         assertThat(report(process("", LOGINS, "")).findings())
                 .map(Finding::check)
                 .containsExactly("changed-settings");

@@ -64,12 +64,14 @@ class LatestStateTest {
     }
 
     @Test
-void aFailedStartWithoutARefusedReadIsNotBlamedOnTheLeader() {
- at(0, "Nacos failed to start");
- assertThat(finding("start-failed").toString()).contains("Caused by").doesNotContain("leader");
-}
+    void aFailedStartWithoutARefusedReadIsNotBlamedOnTheLeader() {
+        at(0, "Nacos failed to start");
+        assertThat(finding("start-failed").toString())
+                .contains("Caused by")
+                .doesNotContain("leader");
+    }
 
-@Test
+    @Test
     void namesTheAddressThatTheNodeHasNow() {
         // the current file is read before the rotated one
         repeat(9_000, 9_050, notInConfiguration(6, 5));

@@ -1,140 +1,178 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Content;
-import dev.catamaran.tool.model.config.ContentKey;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.catamaran.tool.upgrade.watch.Event;
-import java.util.HashSet;
-import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
-import dev.catamaran.tool.companion.LoginChanges;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import static dev.catamaran.tool.upgrade.SwapTest.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.companion.LoginChanges;
+import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.plan.Content;
+import dev.catamaran.tool.upgrade.watch.Event;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The comparison of configs, namespaces and accounts, on simulated servers. */
 class ContentGateTest {
- private final Simulation run = SwapTest.cluster(1, "2.2.3", "2.5.1");
- private final SimulatedContent database = run.cluster.content;
+    private final Simulation run = SwapTest.cluster(1, "2.2.3", "2.5.1");
+    private final SimulatedContent database = run.cluster.content;
 
- private static void pause(Simulation job) {
-  job.undoesHarm = true;
-  job.until = Optional.of("preflight");
-  assertThat(job.upgrade().outcome()).isEqualTo(Outcome.PAUSED);
-  job.until = Optional.empty();
- }
+    private static void pause(Simulation job) {
+        job.undoesHarm = true;
+        job.until = Optional.of("preflight");
+        assertThat(job.upgrade().outcome()).isEqualTo(Outcome.PAUSED);
+        job.until = Optional.empty();
+    }
 
- @ParameterizedTest
- @EnumSource
- void aLossFailsTheGateByNameUntilItIsRestored(ContentKey.Type type) {
-  for (Simulation job : List.of(run, new Simulation(1))) {
-   pause(job);
-   ContentKey key = SimulatedContent.example(type);
-   String lost = job.cluster.content.items.remove(key);
-   for (int attempt = 0; attempt < 2; attempt++) {
-    Result result = job.upgrade();
-    assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(result.message()).contains(key + " is missing", "--accept content-changed").doesNotContain("busy");
-   }
-   job.cluster.content.items.put(key, lost);
-   assertThat(job.upgrade().progress().done()).last().extracting(JobProgress.StepResult::summary).asString().contains("2 configs, 1 beta, 1 namespace, 1 user, 1 role, 1 permission were compared");
-  }
- }
+    @ParameterizedTest
+    @EnumSource
+    void aLossFailsTheGateByNameUntilItIsRestored(ContentKey.Type type) {
+        for (Simulation job : List.of(run, new Simulation(1))) {
+            pause(job);
+            ContentKey key = SimulatedContent.example(type);
+            String lost = job.cluster.content.items.remove(key);
+            for (int attempt = 0; attempt < 2; attempt++) {
+                Result result = job.upgrade();
+                assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+                assertThat(result.message())
+                        .contains(key + " is missing", "--accept content-changed")
+                        .doesNotContain("busy");
+            }
+            job.cluster.content.items.put(key, lost);
+            assertThat(job.upgrade().progress().done())
+                    .last()
+                    .extracting(JobProgress.StepResult::summary)
+                    .asString()
+                    .contains(
+                            "2 configs, 1 beta, 1 namespace, 1 user, 1 role, 1 permission were"
+                                    + " compared");
+        }
+    }
 
- @Test
- void aChangeWithoutHistoryNeedsConsentAndIsReported() {
-  pause(run);
-  database.items.put(SimulatedContent.CONFIG, "older");
-  assertThat(run.upgrade().message()).contains("config shop/G/quiet.yaml has another MD5");
-  run.accepted = Set.of(Content.CHANGED);
-  Result result = run.upgrade();
-  assertEnds(run, result, Outcome.UPGRADED, "2.5.1", "accepted");
-  assertThat(result.progress().done()).anyMatch(step -> step.summary().contains("quiet.yaml has another MD5"));
- }
+    @Test
+    void aChangeWithoutHistoryNeedsConsentAndIsReported() {
+        pause(run);
+        database.items.put(SimulatedContent.CONFIG, "older");
+        assertThat(run.upgrade().message()).contains("config shop/G/quiet.yaml has another MD5");
+        run.accepted = Set.of(Content.CHANGED);
+        Result result = run.upgrade();
+        assertEnds(run, result, Outcome.UPGRADED, "2.5.1", "accepted");
+        assertThat(result.progress().done())
+                .anyMatch(step -> step.summary().contains("quiet.yaml has another MD5"));
+    }
 
- @Test
- void onlyADeleteInTheHistoryExplainsAMissingConfig() {
-  pause(run);
-  database.publish(SimulatedContent.CONFIG, "second");
-  database.items.remove(SimulatedContent.CONFIG);
-  assertThat(run.upgrade().message()).contains("quiet.yaml is missing");
-  database.publish(SimulatedContent.CONFIG, "");
-  assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "deleted");
- }
+    @Test
+    void onlyADeleteInTheHistoryExplainsAMissingConfig() {
+        pause(run);
+        database.publish(SimulatedContent.CONFIG, "second");
+        database.items.remove(SimulatedContent.CONFIG);
+        assertThat(run.upgrade().message()).contains("quiet.yaml is missing");
+        database.publish(SimulatedContent.CONFIG, "");
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "deleted");
+    }
 
- @Test
- void aServerOnAnotherDatabaseIsUndone() {
-  pause(run);
-  database.isOnEmptyDatabase = server -> server.version.equals("2.5.1");
-  assertEnds(run, run.upgrade(), Outcome.UNDONE, "2.2.3", "the undo");
- }
+    @Test
+    void aServerOnAnotherDatabaseIsUndone() {
+        pause(run);
+        database.isOnEmptyDatabase = server -> server.version.equals("2.5.1");
+        assertEnds(run, run.upgrade(), Outcome.UNDONE, "2.2.3", "the undo");
+    }
 
- @Test
- void unreadableContentIsNeverTakenForEqual() {
-  database.unreadable = true;
-  assertThat(run.upgrade().message()).contains("content-unreadable", "403");
-  database.unreadable = false;
-  pause(run);
-  database.unreadable = true;
-  assertThat(run.upgrade().message()).contains("cannot be read");
-  run.accepted = Set.of(Content.CHANGED);
-  assertThat(run.upgrade().progress().done()).last().extracting(JobProgress.StepResult::summary).asString().contains("was not compared");
- }
+    @Test
+    void unreadableContentIsNeverTakenForEqual() {
+        database.unreadable = true;
+        assertThat(run.upgrade().message()).contains("content-unreadable", "403");
+        database.unreadable = false;
+        pause(run);
+        database.unreadable = true;
+        assertThat(run.upgrade().message()).contains("cannot be read");
+        run.accepted = Set.of(Content.CHANGED);
+        assertThat(run.upgrade().progress().done())
+                .last()
+                .extracting(JobProgress.StepResult::summary)
+                .asString()
+                .contains("was not compared");
+    }
 
- @Test
- void aJobOfAnEarlierReleaseHasNoReadingAndGoesOn() {
-  pause(run);
-  run.content = Optional.empty();
-  assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "resumed");
- }
+    @Test
+    void aJobOfAnEarlierReleaseHasNoReadingAndGoesOn() {
+        pause(run);
+        run.content = Optional.empty();
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "resumed");
+    }
 
- @Test
- void theCheckNamesWhatAStoreLacksAndIgnoresPublishes() throws Exception {
-  Set<String> digests = new HashSet<>();
-  database.items.forEach((key, md5) -> digests.add(key.digest(md5)));
-  StoreCheck check = new StoreCheck(run.observer(), Set.of());
-  check.begin();
-  assertThat(check.end(Map.of("a", digests)).findings()).isEmpty();
-  digests.remove(SimulatedContent.CONFIG.digest("first"));
-  assertThat(check.end(Map.of("a", digests)).findings()).singleElement().asString().contains("store-differs", "quiet.yaml");
- }
+    @Test
+    void theCheckNamesWhatAStoreLacksAndIgnoresPublishes() throws Exception {
+        Set<String> digests = new HashSet<>();
+        database.items.forEach((key, md5) -> digests.add(key.digest(md5)));
+        StoreCheck check = new StoreCheck(run.observer(), Set.of());
+        check.begin();
+        assertThat(check.end(Map.of("a", digests)).findings()).isEmpty();
+        digests.remove(SimulatedContent.CONFIG.digest("first"));
+        assertThat(check.end(Map.of("a", digests)).findings())
+                .singleElement()
+                .asString()
+                .contains("store-differs", "quiet.yaml");
+    }
 
- @Test
- void oldLdapSettingsMatterOnceADirectoryUserHasLoggedIn() throws Exception {
-  StoreCheck check = new StoreCheck(run.observer(), Set.of());
-  assertThat(check.dispensable()).isEmpty();
-  check.begin();
-  assertThat(check.dispensable()).containsExactly(LoginChanges.LDAP_PATTERN);
-  database.items.put(new ContentKey(ContentKey.Type.USER, "LDAP_ann"), "");
-  check.begin();
-  assertThat(check.dispensable()).isEmpty();
- }
+    @Test
+    void oldLdapSettingsMatterOnceADirectoryUserHasLoggedIn() throws Exception {
+        StoreCheck check = new StoreCheck(run.observer(), Set.of());
+        assertThat(check.dispensable()).isEmpty();
+        check.begin();
+        assertThat(check.dispensable()).containsExactly(LoginChanges.LDAP_PATTERN);
+        database.items.put(new ContentKey(ContentKey.Type.USER, "LDAP_ann"), "");
+        check.begin();
+        assertThat(check.dispensable()).isEmpty();
+    }
 
- @Test
- void theDefaultPasswordReachesTheReport() {
-  database.items.put(new ContentKey(ContentKey.Type.USER, "nacos"), "");
-  pause(run);
-  assertThat(run.timeline).anyMatch(event -> event.kind() == Event.Kind.EXPOSURE && event.text().contains("default password"));
- }
+    @Test
+    void theDefaultPasswordReachesTheReport() {
+        database.items.put(new ContentKey(ContentKey.Type.USER, "nacos"), "");
+        pause(run);
+        assertThat(run.timeline)
+                .anyMatch(
+                        event ->
+                                event.kind() == Event.Kind.EXPOSURE
+                                        && event.text().contains("default password"));
+    }
 
- @Test
- void nacos3ShowsTheNamespacePublicAsItsDefault() {
-  Content before = new Content(Map.of(ContentKey.of(ContentKey.Type.CONFIG, List.of("public", "G", "指纹 a")), "1"), Set.of(), 7);
-  Content after = new Content(Map.of(ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "指纹 a")), "1"), Set.of(), 7);
-  assertThat(before.differingIn(after, true)).isEmpty();
-  assertThat(before.differingIn(after, false)).hasSize(1);
- }
+    @Test
+    void nacos3ShowsTheNamespacePublicAsItsDefault() {
+        Content before =
+                new Content(
+                        Map.of(
+                                ContentKey.of(
+                                        ContentKey.Type.CONFIG, List.of("public", "G", "指纹 a")),
+                                "1"),
+                        Set.of(),
+                        7);
+        Content after =
+                new Content(
+                        Map.of(
+                                ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "指纹 a")),
+                                "1"),
+                        Set.of(),
+                        7);
+        assertThat(before.differingIn(after, true)).isEmpty();
+        assertThat(before.differingIn(after, false)).hasSize(1);
+    }
 
- @Test
- void aReadingSurvivesItsFile() throws IOException {
-  Content read = database.read(run.cluster.leader.address, config -> true);
-  assertThat(JsonMapper.shared().readValue(JsonMapper.shared().writeValueAsBytes(read), Content.class)).isEqualTo(read);
- }
+    @Test
+    void aReadingSurvivesItsFile() throws IOException {
+        Content read = database.read(run.cluster.leader.address, config -> true);
+        assertThat(
+                        JsonMapper.shared()
+                                .readValue(
+                                        JsonMapper.shared().writeValueAsBytes(read), Content.class))
+                .isEqualTo(read);
+    }
 }

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.SwapTest.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
@@ -77,50 +78,69 @@ class RestartSequenceTest {
     }
 
     @Test
-void membersRelayToNoServerWhoseConfigsAreBehind() {
- Simulation staged = new Simulation(1);
- SimulatedRestarts restarts = staged.cluster.restarts;
- staged.cluster.hook = what -> {
-  for (Machine server : staged.cluster.machines) {
-   if (restarts.servesOldConfigs(server.address)) {
-     assertThat(staged.cluster.machines).filteredOn(one -> one.process == Software.CATAMARAN).allMatch(one -> server.address.equals(restarts.avoided.get(one.address)));
-   }
-  }
- };
- staged.assertEndsOn(Software.NACOS_2, staged.upgrade(), "the hand-over");
- assertThat(restarts.avoided.values()).containsOnly("");
-}
+    void membersRelayToNoServerWhoseConfigsAreBehind() {
+        Simulation staged = new Simulation(1);
+        SimulatedRestarts restarts = staged.cluster.restarts;
+        staged.cluster.hook =
+                what -> {
+                    for (Machine server : staged.cluster.machines) {
+                        if (restarts.servesOldConfigs(server.address)) {
+                            assertThat(staged.cluster.machines)
+                                    .filteredOn(one -> one.process == Software.CATAMARAN)
+                                    .allMatch(
+                                            one ->
+                                                    server.address.equals(
+                                                            restarts.avoided.get(one.address)));
+                        }
+                    }
+                };
+        staged.assertEndsOn(Software.NACOS_2, staged.upgrade(), "the hand-over");
+        assertThat(restarts.avoided.values()).containsOnly("");
+    }
 
-@Test
-void aStopThatFailsAfterItsSignalLeavesNoServerDown() {
- cluster.failsLate = "stop-old";
- assertEnds(run, run.upgrade(), Outcome.UNDONE, "2.2.3", "the undo");
-}
+    @Test
+    void aStopThatFailsAfterItsSignalLeavesNoServerDown() {
+        cluster.failsLate = "stop-old";
+        assertEnds(run, run.upgrade(), Outcome.UNDONE, "2.2.3", "the undo");
+    }
 
-@Test
-void aRunIsNotGreenWhileARebootWouldStartAnotherServer() {
- cluster.bootProblems = List.of("systemctl disable nacos");
- Result result = run.upgrade();
- assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
- assertThat(result.message()).contains("systemctl disable nacos");
- cluster.bootProblems = List.of();
- assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "repaired");
- assertThat(stops()).hasSize(3);
-}
+    @Test
+    void aRunIsNotGreenWhileARebootWouldStartAnotherServer() {
+        cluster.bootProblems = List.of("systemctl disable nacos");
+        Result result = run.upgrade();
+        assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(result.message()).contains("systemctl disable nacos");
+        cluster.bootProblems = List.of();
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "repaired");
+        assertThat(stops()).hasSize(3);
+    }
 
-@Test
-void aJobDoesNotGoOnInAClusterThatWasInstalledAnew() {
- run.until = Optional.of("prove");
- run.upgrade();
- run.until = Optional.empty();
- cluster.canaries.clear();
- assertThat(run.upgrade().message()).contains("installed anew", "--take-over");
- assertThat(stops()).isEmpty();
- run.takeOver = true;
- assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "taken over");
-}
+    @Test
+    void aJobDoesNotGoOnInAClusterThatWasInstalledAnew() {
+        run.until = Optional.of("prove");
+        run.upgrade();
+        run.until = Optional.empty();
+        cluster.canaries.clear();
+        assertThat(run.upgrade().message()).contains("installed anew", "--take-over");
+        assertThat(stops()).isEmpty();
+        run.takeOver = true;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "taken over");
+    }
 
-@Test
+    @Test
+    void theListsOfPersistentServicesAreRefreshedToo() {
+        Set<ServiceKey> persistent = Set.copyOf(cluster.acknowledged.entries().keySet());
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(cluster.restarts.rebuilt).containsAll(persistent).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void pushesStayHeldForAnSdkThatRegistersAgainSlowly() {
+        cluster.restarts.registrationMs = 31_000;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    @Test
     void aRollGoesOnWithoutAFilter() {
         cluster.restarts.hasFilter = false;
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");

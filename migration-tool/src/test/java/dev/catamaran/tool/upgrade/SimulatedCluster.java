@@ -128,11 +128,11 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     final SimulatedSwaps swaps = new SimulatedSwaps(this);
     List<String> bootProblems = List.of();
 
-/** A command of a swap that fails after it has taken effect. */
-String failsLate = "";
+    /** A command of a swap that fails after it has taken effect. */
+    String failsLate = "";
 
-final SimulatedContent content = new SimulatedContent(this);
-final SimulatedRestarts restarts = new SimulatedRestarts(this);
+    final SimulatedContent content = new SimulatedContent(this);
+    final SimulatedRestarts restarts = new SimulatedRestarts(this);
 
     /** What owners say of instances that only some nodes list. */
     final Map<String, Liveness> owners = new HashMap<>();
@@ -560,7 +560,9 @@ final SimulatedRestarts restarts = new SimulatedRestarts(this);
                     swaps.apply(name, machine(address), step);
                     advance(random.nextInt(3_000));
                 });
-if (name.key().equals(failsLate)) { throw new StepFailedException(command + " ended with exit code 255"); }
+        if (name.key().equals(failsLate)) {
+            throw new StepFailedException(command + " ended with exit code 255");
+        }
     }
 
     @Override
@@ -730,9 +732,13 @@ if (name.key().equals(failsLate)) { throw new StepFailedException(command + " en
         }
     }
 
-@Override
-public ContentClient content() { return content; }
+    @Override
+    public ContentClient content() {
+        return content;
+    }
 
-@Override
-public List<String> bootProblems() { return bootProblems; }
+    @Override
+    public List<String> bootProblems() {
+        return bootProblems;
+    }
 }

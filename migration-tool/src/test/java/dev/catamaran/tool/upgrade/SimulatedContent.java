@@ -2,58 +2,81 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.model.config.ContentKey;
-import java.util.HashMap;
+import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /** The config database of a {@link SimulatedCluster}, to which an application keeps publishing. */
 final class SimulatedContent implements ContentClient {
- static final ContentKey CONFIG = ContentKey.of(ContentKey.Type.CONFIG, List.of("shop", "G", "quiet.yaml"));
- private static final ContentKey BUSY = ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "busy.yaml"));
+    static final ContentKey CONFIG =
+            ContentKey.of(ContentKey.Type.CONFIG, List.of("shop", "G", "quiet.yaml"));
+    private static final ContentKey BUSY =
+            ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "busy.yaml"));
 
- final Map<ContentKey, String> items = new HashMap<>();
+    final Map<ContentKey, String> items = new HashMap<>();
 
- /** Says which servers use another, empty database. */
- Predicate<SimulatedCluster.Machine> isOnEmptyDatabase = server -> false;
- boolean unreadable;
+    /** Says which servers use another, empty database. */
+    Predicate<SimulatedCluster.Machine> isOnEmptyDatabase = server -> false;
 
- private final SimulatedCluster cluster;
- private final Map<ConfigKey, ConfigClient.HistoryEntry> history = new HashMap<>();
- private long historyId;
+    boolean unreadable;
 
- SimulatedContent(SimulatedCluster cluster) {
-  this.cluster = cluster;
-  for (ContentKey.Type type : ContentKey.Type.values()) { items.put(example(type), ""); }
-  publish(CONFIG, "first");
- }
+    private final SimulatedCluster cluster;
+    private final Map<ConfigKey, ConfigClient.HistoryEntry> history = new HashMap<>();
+    private long historyId;
 
- static ContentKey example(ContentKey.Type type) {
-  return new ContentKey(type, type == ContentKey.Type.CONFIG || type == ContentKey.Type.BETA ? CONFIG.name() : "shop");
- }
+    SimulatedContent(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        for (ContentKey.Type type : ContentKey.Type.values()) {
+            items.put(example(type), "");
+        }
+        publish(CONFIG, "first");
+    }
 
- /** An empty MD5 deletes the config. */
- void publish(ContentKey key, String md5) {
-  items.compute(key, (same, old) -> md5.isEmpty() ? null : md5);
-  history.put(key.config().orElseThrow(), new ConfigClient.HistoryEntry(++historyId, md5.isEmpty()));
- }
+    static ContentKey example(ContentKey.Type type) {
+        return new ContentKey(
+                type,
+                type == ContentKey.Type.CONFIG || type == ContentKey.Type.BETA
+                        ? CONFIG.name()
+                        : "shop");
+    }
 
- @Override
- public Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException {
-  if (unreadable) { throw new IOException("GET /v1/auth/users answered 403"); }
-  publish(BUSY, "md5-" + historyId);
-  Map<ContentKey, String> shown = new HashMap<>(isOnEmptyDatabase.test(cluster.reach(address)) ? Map.of() : items);
-  shown.keySet().removeIf(key -> key.type() == ContentKey.Type.BETA && key.config().filter(askForBeta).isEmpty());
-  return new Content(shown, Set.of(), historyId);
- }
+    /** An empty MD5 deletes the config. */
+    void publish(ContentKey key, String md5) {
+        items.compute(key, (same, old) -> md5.isEmpty() ? null : md5);
+        history.put(
+                key.config().orElseThrow(),
+                new ConfigClient.HistoryEntry(++historyId, md5.isEmpty()));
+    }
 
- @Override
- public List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) { return Stream.ofNullable(history.get(config)).toList(); }
+    @Override
+    public Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException {
+        if (unreadable) {
+            throw new IOException("GET /v1/auth/users answered 403");
+        }
+        publish(BUSY, "md5-" + historyId);
+        Map<ContentKey, String> shown =
+                new HashMap<>(isOnEmptyDatabase.test(cluster.reach(address)) ? Map.of() : items);
+        shown.keySet()
+                .removeIf(
+                        key ->
+                                key.type() == ContentKey.Type.BETA
+                                        && key.config().filter(askForBeta).isEmpty());
+        return new Content(shown, Set.of(), historyId);
+    }
 
- @Override
- public boolean takesDefaultPassword(String address) { return items.containsKey(new ContentKey(ContentKey.Type.USER, "nacos")); }
+    @Override
+    public List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) {
+        return Stream.ofNullable(history.get(config)).toList();
+    }
+
+    @Override
+    public boolean takesDefaultPassword(String address) {
+        return items.containsKey(new ContentKey(ContentKey.Type.USER, "nacos"));
+    }
 }

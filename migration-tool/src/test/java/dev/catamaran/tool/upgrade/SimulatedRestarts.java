@@ -46,9 +46,14 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     final Map<String, RegistryTable> staleLists = new HashMap<>();
 
     /** The Nacos server to which each member relays nothing. */
-final Map<String, String> avoided = new HashMap<>();
+    final Map<String, String> avoided = new HashMap<>();
 
-boolean hasFilter = true;
+    final Set<ServiceKey> rebuilt = new HashSet<>();
+
+    /** How long the clients take to register again after a move. */
+    long registrationMs = 4_000;
+
+    boolean hasFilter = true;
     boolean filterLocksOutDriver;
     boolean grpcIsBlocked;
     boolean clientsIgnoreMoves;
@@ -143,7 +148,7 @@ boolean hasFilter = true;
         cluster.forbid(!holdingPushes.containsAll(nacosServers()), "consumers saw a client leave");
         connections.remove(id);
         connections.put(id + "'", server);
-        registeredAgainAtMs = cluster.nowMs() + 4_000;
+        registeredAgainAtMs = cluster.nowMs() + registrationMs;
         nacosServers().forEach(one -> editsExpireAtMs.putIfAbsent(one, cluster.nowMs() + 60_000));
     }
 
@@ -187,9 +192,11 @@ boolean hasFilter = true;
     }
 
     @Override
-public void avoidUpstream(String member, String server) throws IOException { avoided.put(cluster.reach(member).address, server); }
+    public void avoidUpstream(String member, String server) throws IOException {
+        avoided.put(cluster.reach(member).address, server);
+    }
 
-@Override
+    @Override
     public void transferLeader(String address, String group, String successor) throws IOException {
         cluster.forbid(anyAcknowledgesRefusals(), "a former leader's refusal was acknowledged");
         cluster.leader = cluster.reach(successor);
@@ -218,7 +225,7 @@ public void avoidUpstream(String member, String server) throws IOException { avo
     @Override
     public long instanceCount(String address) throws IOException {
         cluster.reach(address);
-        return cluster.ephemeral.size();
+        return cluster.ephemeral.size() - (cluster.nowMs() < registeredAgainAtMs ? 1 : 0);
     }
 
     @Override
@@ -275,6 +282,7 @@ public void avoidUpstream(String member, String server) throws IOException { avo
     @Override
     public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
         cluster.reach(address);
+        rebuilt.addAll(services);
         if (!refusingWrites.contains(address) && !services.isEmpty()) {
             staleLists.remove(address);
         }
@@ -327,5 +335,10 @@ public void avoidUpstream(String member, String server) throws IOException { avo
     @Override
     public String requestToAcceptWrites(String address) {
         return "accept";
+    }
+
+    @Override
+    public boolean hasOnlyJavaClients(String address) {
+        return registrationMs <= 4_000;
     }
 }

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
@@ -13,6 +12,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;
@@ -55,7 +55,7 @@ public final class Simulation implements JobStore {
     private @Nullable JobProgress saved;
     Fingerprint fingerprint = Fingerprint.NONE;
     Optional<Content> content = Optional.empty();
-private Baseline baseline = Baseline.EMPTY;
+    private Baseline baseline = Baseline.EMPTY;
     private RegistryTable export = RegistryTable.EMPTY;
     private RegistryTable carried = RegistryTable.EMPTY;
 
@@ -278,9 +278,13 @@ private Baseline baseline = Baseline.EMPTY;
         timeline.add(event);
     }
 
-@Override
-public void saveContent(Content read) { content = Optional.of(read); }
+    @Override
+    public void saveContent(Content read) {
+        content = Optional.of(read);
+    }
 
-@Override
-public Optional<Content> content() { return content; }
+    @Override
+    public Optional<Content> content() {
+        return content;
+    }
 }

@@ -55,14 +55,16 @@ final class UpstreamController {
         State state =
                 new State(
                         routing.prefersCompanions() ? COMPANION : AUTO,
-                        routing.forWrites().stream().map(Upstream::address).toList(), upstreams.avoided());
+                        routing.forWrites().stream().map(Upstream::address).toList(),
+                        upstreams.avoided());
         return Responses.json(OpsAnswer.OK, JsonMapper.shared().writeValueAsString(state));
     }
 
     @PostMapping
     ResponseEntity<String> order(HttpServletRequest request) throws IOException {
         Optional<Order> order = parse(request.getInputStream().readNBytes(MAX_BODY));
-Optional<String> writes = order.map(Order::writes).filter(List.of(COMPANION, AUTO)::contains);
+        Optional<String> writes =
+                order.map(Order::writes).filter(List.of(COMPANION, AUTO)::contains);
         if (writes.isEmpty()) {
             return Responses.json(
                     OpsAnswer.ILLEGAL,
@@ -85,17 +87,21 @@ Optional<String> writes = order.map(Order::writes).filter(List.of(COMPANION, AUT
                             .toString());
         }
         String avoid = order.map(Order::avoid).orElse("");
-upstreams.preferCompanions(companion);
-upstreams.avoid(avoid);
+        upstreams.preferCompanions(companion);
+        upstreams.avoid(avoid);
         audit.tell(
                 AuditNote.Kind.ORDER,
                 Optional.of(Callers.of(request)),
                 "route this member's configuration calls",
-                avoid.isEmpty() ? Map.of("writes", writes.get()) : Map.of("writes", writes.get(), "avoid", avoid));
+                avoid.isEmpty()
+                        ? Map.of("writes", writes.get())
+                        : Map.of("writes", writes.get(), "avoid", avoid));
         return show();
     }
 
-    private static Optional<Order> parse(byte[] body) { try { return Optional.ofNullable(JsonMapper.shared().readValue(body, Order.class));
+    private static Optional<Order> parse(byte[] body) {
+        try {
+            return Optional.ofNullable(JsonMapper.shared().readValue(body, Order.class));
         } catch (JacksonException malformed) {
             return Optional.empty();
         }

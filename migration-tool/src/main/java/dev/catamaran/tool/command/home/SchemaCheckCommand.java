@@ -1,11 +1,11 @@
 package dev.catamaran.tool.command.home;
 
-import dev.catamaran.tool.schema.ContentDigests;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.schema.ContentDigests;
 import dev.catamaran.tool.schema.Gap;
 import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.schema.SchemaException;
@@ -60,20 +60,26 @@ final class SchemaCheckCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean json;
 
-    @Option(names = "--digests", description = "With --json: add a hash of each config, namespace and account, for upgrade check.")
-private boolean digests;
+    @Option(
+            names = "--digests",
+            description =
+                    "With --json: add a hash of each config, namespace and account, for upgrade"
+                            + " check.")
+    private boolean digests;
 
-@Override
+    @Override
     public Integer call() throws IOException {
         Replies replies = new Replies(spec, json);
         DatabaseOptions.Target target = options.target();
         NacosDatabase database;
         Map<String, Object> fields = new LinkedHashMap<>();
-SchemaReport report;
+        SchemaReport report;
         try {
             database = target.database();
             report = SchemaReport.of(database);
-if (digests && !database.isPostgres()) { fields.put("digests", ContentDigests.of(database)); }
+            if (digests && !database.isPostgres()) {
+                fields.put("digests", ContentDigests.of(database));
+            }
         } catch (SchemaException e) {
             return replies.refused(
                     e.findings(), Map.of("findings", jsonFindings(e.findings(), List.of())));
@@ -82,7 +88,7 @@ if (digests && !database.isPostgres()) { fields.put("digests", ContentDigests.of
         lines.add(database.place() + " (" + report.product() + ")");
         lines.add(ROW.formatted("NACOS", "STARTS", "WRITES"));
         report.versions().forEach(support -> describe(support, lines));
-        
+
         fields.put("database", database.place());
         fields.put("versions", report.versions());
         database.alignedZone().ifPresent(zone -> lines.add(alignment(zone)));

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.live.nacos;
 
-import java.util.List;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.model.config.Beta;
 import dev.catamaran.tool.model.config.Config;
@@ -10,6 +9,7 @@ import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -245,14 +245,14 @@ public final class ConfigClient {
      * config.
      */
     public boolean wasDeleted(ConfigKey key) throws IOException {
- return history(key).stream().anyMatch(HistoryEntry::deletesConfig);
-}
+        return history(key).stream().anyMatch(HistoryEntry::deletesConfig);
+    }
 
-/** A change of a config or its beta. Ids grow across all configs. */
-public record HistoryEntry(long id, boolean deletesConfig) {}
+    /** A change of a config or its beta. Ids grow across all configs. */
+    public record HistoryEntry(long id, boolean deletesConfig) {}
 
-/** The newest hundred changes of a config. */
-public List<HistoryEntry> history(ConfigKey key) throws IOException {
+    /** The newest hundred changes of a config. */
+    public List<HistoryEntry> history(ConfigKey key) throws IOException {
         ServerCall call =
                 isV3
                         ? ServerCall.of("GET", "/v3/admin/cs/history/list")
@@ -262,7 +262,13 @@ public List<HistoryEntry> history(ConfigKey key) throws IOException {
         return (isV3 ? reply.data() : reply.json())
                 .path("pageItems")
                 .valueStream()
-                .map(entry -> new HistoryEntry(entry.path("id").asLong(0), text(entry, "opType").startsWith("D") && !text(entry, "publishType").equals("gray"))).toList();
+                .map(
+                        entry ->
+                                new HistoryEntry(
+                                        entry.path("id").asLong(0),
+                                        text(entry, "opType").startsWith("D")
+                                                && !text(entry, "publishType").equals("gray")))
+                .toList();
     }
 
     /** A search in a namespace, which may hold {@code *} if {@code search} is {@code blur}. */

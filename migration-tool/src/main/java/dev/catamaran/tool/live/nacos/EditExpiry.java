@@ -84,17 +84,6 @@ public record EditExpiry(LiveServer server) {
         }
     }
 
-    /**
-     * Changes these services in a way that no consumer sees, so that the server applies their
-     * edits.
-     */
-    public void touch(Collection<ServiceKey> services) throws IOException {
-        schedule(
-                services.stream()
-                        .map(service -> new InstanceKey(service, PLACEHOLDER_IP, 9, ""))
-                        .toList());
-    }
-
     private static void send(GrpcConnection connection, String type, InstanceKey key)
             throws IOException {
         Map<String, ?> unusable =

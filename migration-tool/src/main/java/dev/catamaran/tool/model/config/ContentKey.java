@@ -1,10 +1,10 @@
 package dev.catamaran.tool.model.config;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * Names one thing in the config database.
@@ -12,34 +12,64 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * @param name its parts, joined by {@link ConfigKey#SEPARATOR}
  */
 public record ContentKey(Type type, String name) {
- /** What an upgrade must keep, besides the naming records. */
- public enum Type { CONFIG, BETA, NAMESPACE, USER, ROLE, PERMISSION;
-  public String title() { return name().toLowerCase(Locale.ROOT); }
- }
+    /** What an upgrade must keep, besides the naming records. */
+    public enum Type {
+        CONFIG,
+        BETA,
+        NAMESPACE,
+        USER,
+        ROLE,
+        PERMISSION;
 
- public static ContentKey of(Type type, List<String> parts) { return new ContentKey(type, String.join(ConfigKey.SEPARATOR, parts)); }
+        public String title() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
- /** Reads {@link #encoded}. */
- @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
- public static ContentKey decode(String encoded) {
-  String[] parts = encoded.split(" ", 2);
-  return new ContentKey(Type.valueOf(parts[0]), parts[1]);
- }
+    public static ContentKey of(Type type, List<String> parts) {
+        return new ContentKey(type, String.join(ConfigKey.SEPARATOR, parts));
+    }
 
- @JsonValue
- public String encoded() { return type + " " + name; }
+    /** Reads {@link #encoded}. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static ContentKey decode(String encoded) {
+        String[] parts = encoded.split(" ", 2);
+        return new ContentKey(Type.valueOf(parts[0]), parts[1]);
+    }
 
- /** The config that this is, or is the beta of. */
- public Optional<ConfigKey> config() { return type == Type.CONFIG || type == Type.BETA ? Optional.of(ConfigKey.ofIndexKey(name)) : Optional.empty(); }
+    @JsonValue
+    public String encoded() {
+        return type + " " + name;
+    }
 
- /** Empty for an encrypted config, which some releases list decrypted and others as it is stored. */
-public static String comparableMd5(ConfigKey config, String md5) { return config.dataId().startsWith("cipher-") ? "" : md5; }
+    /** The config that this is, or is the beta of. */
+    public Optional<ConfigKey> config() {
+        return type == Type.CONFIG || type == Type.BETA
+                ? Optional.of(ConfigKey.ofIndexKey(name))
+                : Optional.empty();
+    }
 
-/** A short hash of this key with a config's MD5, or with an empty text. */
- public String digest(String md5) { return Release.md5Of(encoded() + "\n" + md5).substring(0, 12); }
+    /**
+     * Empty for an encrypted config, which some releases list decrypted and others as it is stored.
+     */
+    public static String comparableMd5(ConfigKey config, String md5) {
+        return config.dataId().startsWith("cipher-") ? "" : md5;
+    }
 
- @Override
- public String toString() {
-  return type.title() + " " + config().map(ConfigKey::toString).orElseGet(() -> name.replace(ConfigKey.SEPARATOR, type == Type.ROLE ? " of user " : " "));
- }
+    /** A short hash of this key with a config's MD5, or with an empty text. */
+    public String digest(String md5) {
+        return Release.md5Of(encoded() + "\n" + md5).substring(0, 12);
+    }
+
+    @Override
+    public String toString() {
+        return type.title()
+                + " "
+                + config().map(ConfigKey::toString)
+                        .orElseGet(
+                                () ->
+                                        name.replace(
+                                                ConfigKey.SEPARATOR,
+                                                type == Type.ROLE ? " of user " : " "));
+    }
 }

@@ -1,19 +1,17 @@
 package dev.catamaran.tool.upgrade.compose;
 
-import dev.catamaran.tool.upgrade.plan.CheckResult;
-import dev.catamaran.tool.upgrade.live.SchemaAnswer;
-import dev.catamaran.tool.upgrade.plan.ClusterState;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -42,7 +40,7 @@ final class ComposeCheck {
 
     private boolean rebuildsLogs = true;
 
-/** The containers are all those of the engine. */
+    /** The containers are all those of the engine. */
     ComposeCheck(Compose compose, ComposeModel model, List<Container> containers) {
         this.compose = compose;
         this.model = model;
@@ -119,18 +117,28 @@ final class ComposeCheck {
     }
 
     /** Images of earlier Catamaran releases do not, and existing upgrade files name them. */
-static boolean rebuildsLogs(String image) throws IOException, InterruptedException {
- return Docker.shellIn(image).text("catamaran upgrade home --help").contains("rebuild-logs");
-}
+    static boolean rebuildsLogs(String image) throws IOException, InterruptedException {
+        return Docker.shellIn(image).text("catamaran upgrade home --help").contains("rebuild-logs");
+    }
 
-/** Refuses such an image for a roll that needs the rebuild. Those releases refused that roll too. */
-void roll(ClusterState cluster, ReleaseImages images) {
- if (!rebuildsLogs && !cluster.where(node -> node.release().filter(images::needRebuiltLogs).isPresent()).isEmpty()) {
-  add("", "image", compose.image() + " holds an earlier Catamaran, which cannot rebuild raft logs", "build the image again from the release of this driver");
- }
-}
+    /**
+     * Refuses such an image for a roll that needs the rebuild. Those releases refused that roll
+     * too.
+     */
+    void roll(ClusterState cluster, ReleaseImages images) {
+        if (!rebuildsLogs
+                && !cluster.where(
+                                node -> node.release().filter(images::needRebuiltLogs).isPresent())
+                        .isEmpty()) {
+            add(
+                    "",
+                    "image",
+                    compose.image() + " holds an earlier Catamaran, which cannot rebuild raft logs",
+                    "build the image again from the release of this driver");
+        }
+    }
 
-/** Whether a service runs the image of the operator's files. */
+    /** Whether a service runs the image of the operator's files. */
     boolean runsOwnImage(String service) {
         String image = model.service(service).path("image").asString("");
         return containers.stream()
@@ -276,10 +284,22 @@ void roll(ClusterState cluster, ReleaseImages images) {
     /** Checks the database with a node's saved settings. */
     CheckResult database(Workspace workspace, String address, String version)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(workspace.tool(workspace.service(address), "schema", "check", "--home", HOME, "--to", version, "--json"));
-// an image that cannot rebuild logs predates this option too
-if (rebuildsLogs) { command.add("--digests"); }
-return SchemaAnswer.of(address, Docker.attempt(command));
+        List<String> command =
+                new ArrayList<>(
+                        workspace.tool(
+                                workspace.service(address),
+                                "schema",
+                                "check",
+                                "--home",
+                                HOME,
+                                "--to",
+                                version,
+                                "--json"));
+        // an image that cannot rebuild logs predates this option too
+        if (rebuildsLogs) {
+            command.add("--digests");
+        }
+        return SchemaAnswer.of(address, Docker.attempt(command));
     }
 
     private void add(String node, String check, String evidence, String remedy) {

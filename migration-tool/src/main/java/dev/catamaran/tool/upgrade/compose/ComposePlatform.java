@@ -133,7 +133,9 @@ public final class ComposePlatform implements Platform {
         ComposeCheck check = new ComposeCheck(compose, model, Docker.containers());
         Optional<ReleaseImages> images = check.engineAndImages(file.way(), file.via());
         images.ifPresent(read -> releases = read);
-if (file.way() == Way.ROLLING) { images.ifPresent(read -> check.roll(cluster, read)); }
+        if (file.way() == Way.ROLLING) {
+            images.ifPresent(read -> check.roll(cluster, read));
+        }
         List<String> old =
                 isStaged()
                         ? cluster.running(Software.NACOS_1)
@@ -162,7 +164,9 @@ if (file.way() == Way.ROLLING) { images.ifPresent(read -> check.roll(cluster, re
                         node.getValue().forRelease(releases().target()));
             }
             if (!settings.embedded()) {
-                settings = settings.and(check.database(workspace, old.get(0), releases().schemaVersion()));
+                settings =
+                        settings.and(
+                                check.database(workspace, old.get(0), releases().schemaVersion()));
             }
         }
         return new CheckResult(check.findings(), check.notes())
@@ -305,9 +309,14 @@ if (file.way() == Way.ROLLING) { images.ifPresent(read -> check.roll(cluster, re
                 }
                 case START_CATAMARAN -> start(Stage.CATAMARAN);
                 case PREPARE_NACOS2 -> {
-if (ComposeCheck.rebuildsLogs(compose.image())) { onHome("rebuild-logs"); } else {
- log.accept("  warning: %s holds an earlier Catamaran, so Nacos 2.x gets the raft logs as they are. Build the image again to have them rebuilt".formatted(compose.image()));
-}}
+                    if (ComposeCheck.rebuildsLogs(compose.image())) {
+                        onHome("rebuild-logs");
+                    } else {
+                        log.accept(
+                                "  warning: %s holds an earlier Catamaran, so Nacos 2.x gets the raft logs as they are. Build the image again to have them rebuilt"
+                                        .formatted(compose.image()));
+                    }
+                }
                 case START_NACOS2 -> start(Stage.NACOS2);
                 case PACK_RECORDS -> onHome("pack");
                 case UNPACK_RECORDS -> onHome("unpack");

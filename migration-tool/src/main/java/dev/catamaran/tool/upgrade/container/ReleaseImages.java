@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.container;
 
-import java.util.stream.IntStream;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,12 +53,20 @@ public record ReleaseImages(Map<String, String> releases) {
     }
 
     /** Whether a roll from this release through these images must rebuild its raft logs. */
-public boolean needRebuiltLogs(MemberVersion from) {
- List<MemberVersion> way = Stream.concat(Stream.of(from), versions().stream().map(NacosReleases::version).filter(one -> one.compareTo(from) > 0).sorted()).toList();
- return IntStream.range(1, way.size()).anyMatch(i -> NacosReleases.needsRebuiltLogs(way.get(i - 1), way.get(i)));
-}
+    public boolean needRebuiltLogs(MemberVersion from) {
+        List<MemberVersion> way =
+                Stream.concat(
+                                Stream.of(from),
+                                versions().stream()
+                                        .map(NacosReleases::version)
+                                        .filter(one -> one.compareTo(from) > 0)
+                                        .sorted())
+                        .toList();
+        return IntStream.range(1, way.size())
+                .anyMatch(i -> NacosReleases.needsRebuiltLogs(way.get(i - 1), way.get(i)));
+    }
 
-/** The value for {@code schema --to}. */
+    /** The value for {@code schema --to}. */
     public String schemaVersion() {
         return NacosReleases.schemaVersion(NacosReleases.version(target()));
     }

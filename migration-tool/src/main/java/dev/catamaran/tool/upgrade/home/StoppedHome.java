@@ -255,7 +255,7 @@ public final class StoppedHome {
                 Files.move(own, data, StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (FileSystemException cannotBeMoved) {
-// another file system, a mount point, or a home that this user cannot write
+            // another file system, a mount point, or a home that this user cannot write
             Files.createSymbolicLink(data, layout.data());
         }
         DurableFiles.sync(data.resolveSibling("."));

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import java.util.TreeMap;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Decides from a host's facts what would stop its upgrade. Pure. */
 final class HostFindings {
@@ -23,7 +23,18 @@ final class HostFindings {
     private static final Set<String> VOLATILE_FILESYSTEMS = Set.of("tmpfs", "ramfs");
 
     /** The parents of a process that nothing would start again. */
-    private static final Set<String> NO_SUPERVISOR = Set.of("systemd", "init", "bash", "sh", "sshd", "sshd-session", "login", "screen", "tmux: server", "");
+    private static final Set<String> NO_SUPERVISOR =
+            Set.of(
+                    "systemd",
+                    "init",
+                    "bash",
+                    "sh",
+                    "sshd",
+                    "sshd-session",
+                    "login",
+                    "screen",
+                    "tmux: server",
+                    "");
 
     private final Host host;
     private final Facts facts;
@@ -68,41 +79,86 @@ final class HostFindings {
         return (int) Math.max(connectionsKb / 1024, 256 + 4L * instances / 1024);
     }
 
-    /** Whether the running server has another kind of database open than its settings seem to name. */
-static Optional<Finding> ofStore(Host host, Facts facts, boolean settingsNameDerby) {
- return facts.text("derby-open").isEmpty() || facts.is("derby-open") == settingsNameDerby ? Optional.empty() : Optional.of(new Finding(host.address(), "store-differs",
-  settingsNameDerby ? "the server does not use its embedded Derby, but its settings would put the next one there" : "the server uses its embedded Derby, but its settings would put the next one on MySQL",
-  settingsNameDerby ? "write the server's database into conf/application.properties again" : "remove spring.datasource.platform and spring.sql.init.platform from its settings. They were added after its start, or have a trailing blank"));
-}
+    /**
+     * Whether the running server has another kind of database open than its settings seem to name.
+     */
+    static Optional<Finding> ofStore(Host host, Facts facts, boolean settingsNameDerby) {
+        return facts.text("derby-open").isEmpty() || facts.is("derby-open") == settingsNameDerby
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                host.address(),
+                                "store-differs",
+                                settingsNameDerby
+                                        ? "the server does not use its embedded Derby, but its"
+                                                + " settings would put the next one there"
+                                        : "the server uses its embedded Derby, but its settings"
+                                                + " would put the next one on MySQL",
+                                settingsNameDerby
+                                        ? "write the server's database into"
+                                                + " conf/application.properties again"
+                                        : "remove spring.datasource.platform and"
+                                              + " spring.sql.init.platform from its settings. They"
+                                              + " were added after its start, or have a trailing"
+                                              + " blank"));
+    }
 
-/** What would start the old Nacos again behind the driver's back, unless the operator accepts it. */
-static List<Finding> ofOtherStarters(Host host, Facts facts, Set<String> accepted) {
- HostFindings all = new HostFindings(host, facts);
- if (!facts.text("starters").isEmpty()) {
-  all.add("other-starter", facts.text("starters") + " can start the old Nacos, during the upgrade or at a reboot", "turn that off, and point it at the new home afterwards. If it starts nothing, add --accept other-starter");
- }
- if (!facts.text("dependents").isEmpty()) {
-  all.add("dependent-unit", "%s depends on the unit %s, so it may stop with the old Nacos, or start it again".formatted(facts.text("dependents"), host.unit()), "remove that dependency and run systemctl daemon-reload, or add --accept dependent-unit");
- }
- return all.findings.stream().filter(finding -> !accepted.contains(finding.check())).toList();
-}
+    /**
+     * What would start the old Nacos again behind the driver's back, unless the operator accepts
+     * it.
+     */
+    static List<Finding> ofOtherStarters(Host host, Facts facts, Set<String> accepted) {
+        HostFindings all = new HostFindings(host, facts);
+        if (!facts.text("starters").isEmpty()) {
+            all.add(
+                    "other-starter",
+                    facts.text("starters")
+                            + " can start the old Nacos, during the upgrade or at a reboot",
+                    "turn that off, and point it at the new home afterwards. If it starts nothing,"
+                            + " add --accept other-starter");
+        }
+        if (!facts.text("dependents").isEmpty()) {
+            all.add(
+                    "dependent-unit",
+                    "%s depends on the unit %s, so it may stop with the old Nacos, or start it again"
+                            .formatted(facts.text("dependents"), host.unit()),
+                    "remove that dependency and run systemctl daemon-reload, or add --accept"
+                            + " dependent-unit");
+        }
+        return all.findings.stream()
+                .filter(finding -> !accepted.contains(finding.check()))
+                .toList();
+    }
 
-/** Why a reboot would start other servers than those that run. */
-static List<String> ofBoot(Host host, Facts facts) {
- List<String> problems = new ArrayList<>();
- new TreeMap<>(facts.values()).forEach((key, states) -> {
-  String unit = key.replaceFirst("^unit\\.", "");
-  boolean enabled = states.startsWith("enabled ");
-  // an operator may start Nacos by hand on purpose
-  boolean isOperators = unit.equals(host.unit().replaceFirst("\\.service$", ""));
-  if (!unit.equals(key) && enabled != states.endsWith(" active") && (enabled || !isOperators)) {
-   problems.add((enabled ? "At %s, the unit %s does not run, and would start at boot. Run there: systemctl disable %2$s" : "At %s, the unit %s runs, and would not start at boot. Run there: systemctl enable %2$s").formatted(host.address(), unit));
-  }
- });
- return problems;
-}
+    /** Why a reboot would start other servers than those that run. */
+    static List<String> ofBoot(Host host, Facts facts) {
+        List<String> problems = new ArrayList<>();
+        new TreeMap<>(facts.values())
+                .forEach(
+                        (key, states) -> {
+                            String unit = key.replaceFirst("^unit\\.", "");
+                            boolean enabled = states.startsWith("enabled ");
+                            // an operator may start Nacos by hand on purpose
+                            boolean isOperators =
+                                    unit.equals(host.unit().replaceFirst("\\.service$", ""));
+                            if (!unit.equals(key)
+                                    && enabled != states.endsWith(" active")
+                                    && (enabled || !isOperators)) {
+                                problems.add(
+                                        (enabled
+                                                        ? "At %s, the unit %s does not run, and"
+                                                                + " would start at boot. Run there:"
+                                                                + " systemctl disable %2$s"
+                                                        : "At %s, the unit %s runs, and would not"
+                                                                + " start at boot. Run there:"
+                                                                + " systemctl enable %2$s")
+                                                .formatted(host.address(), unit));
+                            }
+                        });
+        return problems;
+    }
 
-/** Whether the console of Nacos 3.x could not listen. */
+    /** Whether the console of Nacos 3.x could not listen. */
     static Optional<Finding> ofConsole(Host host, Facts facts) {
         return facts.is("console-port-taken") && !facts.is("runs-nacos2")
                 ? Optional.of(
@@ -143,8 +199,10 @@ static List<String> ofBoot(Host host, Facts facts) {
         if (facts.text("as-user").equals("0")) {
             add(
                     "rights",
-                    "%s cannot act as the user %s: %s".formatted(host.ssh(), host.user(), facts.text("sudo")),
-                    "correct user, log in as that user, or allow sudo without a password and without a terminal");
+                    "%s cannot act as the user %s: %s"
+                            .formatted(host.ssh(), host.user(), facts.text("sudo")),
+                    "correct user, log in as that user, or allow sudo without a password and"
+                            + " without a terminal");
             return;
         }
         if (!host.unit().equals(Hosts.NONE) && !facts.is("root")) {

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.live.SchemaAnswer;
-import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -40,8 +40,6 @@ record HostsCheck(
         Set<String> accepted,
         Consumer<String> log) {
 
-    
-
     CheckResult run(ClusterState cluster, int instances) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
         boolean staged = nodes.get(0).file().way() == Way.STAGED;
@@ -60,15 +58,18 @@ record HostsCheck(
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
         String salt = UUID.randomUUID().toString();
         CheckResult databases = CheckResult.NOTHING;
-for (NodeResult result : Concurrently.map(nodes, node -> check(node, cluster, releases, hops, salt))) {
- findings.addAll(result.findings());
-databases = databases.and(result.database());
- result.settings().ifPresent(read -> {
-   settings.put(result.node().host().address(), read);
-   reached.put(result.node(), result.facts());
- });
-}
-int connections =
+        for (NodeResult result :
+                Concurrently.map(nodes, node -> check(node, cluster, releases, hops, salt))) {
+            findings.addAll(result.findings());
+            databases = databases.and(result.database());
+            result.settings()
+                    .ifPresent(
+                            read -> {
+                                settings.put(result.node().host().address(), read);
+                                reached.put(result.node(), result.facts());
+                            });
+        }
+        int connections =
                 reached.values().stream().mapToInt(facts -> facts.number("connections")).sum();
         int heapMb = staged ? HostFindings.memberHeapMb(connections, nodes.size(), instances) : 0;
         reached.forEach(
@@ -84,49 +85,91 @@ int connections =
                             HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));
         }
         return CheckResult.of(findings)
-                .and(databases).and(NodeSettings.judge(settings, hasLogin, accepted))
+                .and(databases)
+                .and(NodeSettings.judge(settings, hasLogin, accepted))
                 .and(CheckResult.ofReleases(releases));
     }
 
     /** What one host has shown. It has no settings if the check ended before they were read. */
-private record NodeResult(RemoteHost node, Facts facts, Optional<NodeSettings> settings, List<Finding> findings, CheckResult database) {}
+    private record NodeResult(
+            RemoteHost node,
+            Facts facts,
+            Optional<NodeSettings> settings,
+            List<Finding> findings,
+            CheckResult database) {}
 
-private NodeResult check(RemoteHost node, ClusterState cluster, List<String> releases, Map<String, Path> hops, String salt) throws InterruptedException {
- String address = node.host().address();
- log.accept("  checking " + address);
- List<Finding> findings = new ArrayList<>();
- Facts facts = Facts.parse("");
-CheckResult database = CheckResult.NOTHING;
- Optional<NodeSettings> settings = Optional.empty();
- try {
-  Output output = node.ask(Stream.concat(Stream.of("facts"), releases.stream()).toArray(String[]::new));
-  facts = Facts.parse(output.out());
-  NodeState state = cluster.node(address);
-  boolean runsOldRelease = node.file().way() == Way.STAGED ? state.runs(Software.NACOS_1) : state.release().isPresent() && !releases.isEmpty() && !releases.contains(state.version());
-  findings.addAll(output.exitCode() == 0 ? HostFindings.ofAccess(node.host(), facts, runsOldRelease) : List.of(unreachable(address, node.host().ssh(), output)));
-  if (findings.isEmpty() && !releases.isEmpty()) {
-   node.install(facts, archive, log);
-   for (Map.Entry<String, Path> hop : hops.entrySet()) { node.installHop(facts, hop.getKey(), hop.getValue(), log); }
-   settings = Optional.of(answer(node.ask("settings", "--salt", salt, "--json"), NodeSettings.class));
-   findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
-boolean derby = Boolean.TRUE.equals(settings.get().derby());
-if (settings.get().findings().isEmpty()) { HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add); }
-if (!derby) { database = checkDatabase(node, facts); }
-  }
- } catch (IOException e) {
-  findings.add(new Finding(address, "node-unusable", String.valueOf(e.getMessage()), "repair that; if it concerns Java, install Java 17 there and name it as java"));
- }
- return new NodeResult(node, facts, settings, findings, database);
-}
+    private NodeResult check(
+            RemoteHost node,
+            ClusterState cluster,
+            List<String> releases,
+            Map<String, Path> hops,
+            String salt)
+            throws InterruptedException {
+        String address = node.host().address();
+        log.accept("  checking " + address);
+        List<Finding> findings = new ArrayList<>();
+        Facts facts = Facts.parse("");
+        CheckResult database = CheckResult.NOTHING;
+        Optional<NodeSettings> settings = Optional.empty();
+        try {
+            Output output =
+                    node.ask(
+                            Stream.concat(Stream.of("facts"), releases.stream())
+                                    .toArray(String[]::new));
+            facts = Facts.parse(output.out());
+            NodeState state = cluster.node(address);
+            boolean runsOldRelease =
+                    node.file().way() == Way.STAGED
+                            ? state.runs(Software.NACOS_1)
+                            : state.release().isPresent()
+                                    && !releases.isEmpty()
+                                    && !releases.contains(state.version());
+            findings.addAll(
+                    output.exitCode() == 0
+                            ? HostFindings.ofAccess(node.host(), facts, runsOldRelease)
+                            : List.of(unreachable(address, node.host().ssh(), output)));
+            if (findings.isEmpty() && !releases.isEmpty()) {
+                node.install(facts, archive, log);
+                for (Map.Entry<String, Path> hop : hops.entrySet()) {
+                    node.installHop(facts, hop.getKey(), hop.getValue(), log);
+                }
+                settings =
+                        Optional.of(
+                                answer(
+                                        node.ask("settings", "--salt", salt, "--json"),
+                                        NodeSettings.class));
+                findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
+                boolean derby = Boolean.TRUE.equals(settings.get().derby());
+                if (settings.get().findings().isEmpty()) {
+                    HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add);
+                }
+                if (!derby) {
+                    database = checkDatabase(node, facts);
+                }
+            }
+        } catch (IOException e) {
+            findings.add(
+                    new Finding(
+                            address,
+                            "node-unusable",
+                            String.valueOf(e.getMessage()),
+                            "repair that; if it concerns Java, install Java 17 there and name it as"
+                                    + " java"));
+        }
+        return new NodeResult(node, facts, settings, findings, database);
+    }
 
-/** One node at a time, since all try their rights in the same database. */
-private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts) throws IOException, InterruptedException {
- // a Catamaran that is in use was not replaced, and may predate the option
- boolean inUse = facts.is("runs-catamaran") || facts.is("runs-catamaran-companion");
- return SchemaAnswer.of(node.host().address(), inUse ? node.ask("schema-check") : node.ask("schema-check", "--digests"));
-}
+    /** One node at a time, since all try their rights in the same database. */
+    private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts)
+            throws IOException, InterruptedException {
+        // a Catamaran that is in use was not replaced, and may predate the option
+        boolean inUse = facts.is("runs-catamaran") || facts.is("runs-catamaran-companion");
+        return SchemaAnswer.of(
+                node.host().address(),
+                inUse ? node.ask("schema-check") : node.ask("schema-check", "--digests"));
+    }
 
-static Finding unreachable(String address, String destination, Output output) {
+    static Finding unreachable(String address, String destination, Output output) {
         return new Finding(
                 address,
                 "ssh",

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.Ticker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Hosts;
@@ -45,8 +45,7 @@ public final class HostsPlatform implements Platform {
                     CommandName.START_SAME,
                     "restarted");
 
-    
-private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
+    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
 
     private final UpgradeFile file;
     private final Hosts hosts;
@@ -103,7 +102,16 @@ private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
                                                 .getBytes(UTF_8))
                         : CommandProcess.Input.NONE;
         boolean takesRecords = name == CommandName.PREPARE_NEW && file.way() == Way.SINGLE;
-        Ssh.retry(Ticker.SYSTEM, log, () -> processes.run(name, address, List.of(call.command()), call.followedBy(takesRecords ? processes.carriedRecords() : login)));
+        Ssh.retry(
+                Ticker.SYSTEM,
+                log,
+                () ->
+                        processes.run(
+                                name,
+                                address,
+                                List.of(call.command()),
+                                call.followedBy(
+                                        takesRecords ? processes.carriedRecords() : login)));
         String server = name == CommandName.START_NEW ? "nacos-" + step.to() : SERVERS.get(name);
         if (server != null) {
             started.put(name.key() + " " + address, server);
@@ -149,18 +157,23 @@ private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
     }
 
     @Override
-public List<String> bootProblems() throws IOException, InterruptedException {
- List<String> problems = new ArrayList<>();
- for (Hosts.Host host : hosts.machines()) {
-  if (!host.unit().equals(Hosts.NONE)) {
-   Output output = at(host.address()).ask("boot");
-   problems.addAll(output.exitCode() == 0 ? HostFindings.ofBoot(host, Facts.parse(output.out())) : List.of("The units of %s cannot be read: %s".formatted(host.address(), output.error())));
-  }
- }
- return problems;
-}
+    public List<String> bootProblems() throws IOException, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (Hosts.Host host : hosts.machines()) {
+            if (!host.unit().equals(Hosts.NONE)) {
+                Output output = at(host.address()).ask("boot");
+                problems.addAll(
+                        output.exitCode() == 0
+                                ? HostFindings.ofBoot(host, Facts.parse(output.out()))
+                                : List.of(
+                                        "The units of %s cannot be read: %s"
+                                                .formatted(host.address(), output.error())));
+            }
+        }
+        return problems;
+    }
 
-@Override
+    @Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
         left.add(
@@ -190,7 +203,8 @@ public List<String> bootProblems() throws IOException, InterruptedException {
                                 each(Hosts.Host::home)));
         if (hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))) {
             left.add(
-                    "The servers have the units catamaran, catamaran-companion and nacos2, and Nacos 1.x has %s.".formatted(each(Hosts.Host::unit)));
+                    "The servers have the units catamaran, catamaran-companion and nacos2, and Nacos 1.x has %s."
+                            .formatted(each(Hosts.Host::unit)));
         } else if (upgraded) {
             left.add(
                     "Without a unit, Nacos 2.x does not start at boot. Replace any boot script of"

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.companion.Exposures;
 import static java.util.stream.Collectors.joining;
 
+import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -33,8 +32,6 @@ record NodeSettings(
     /** A finding as the verbs on a node print it. */
     record Problem(String check, String evidence, String remedy) {
 
-        
-
         Finding at(String address) {
             return new Finding(address, check, evidence, remedy);
         }
@@ -47,7 +44,18 @@ record NodeSettings(
         nodes.forEach(
                 (address, node) -> {
                     node.findings.forEach(problem -> findings.add(problem.at(address)));
-                    node.notes.forEach(note -> notes.add(nodes.values().stream().allMatch(other -> other.notes.contains(note)) && note.startsWith(Exposures.PREFIX) ? note : address + ": " + note));
+                    node.notes.forEach(
+                            note ->
+                                    notes.add(
+                                            nodes.values().stream()
+                                                                    .allMatch(
+                                                                            other ->
+                                                                                    other.notes
+                                                                                            .contains(
+                                                                                                    note))
+                                                            && note.startsWith(Exposures.PREFIX)
+                                                    ? note
+                                                    : address + ": " + note));
                     for (Setting setting : node.settings) {
                         String fate =
                                 "%s (%s) is %s: %s"

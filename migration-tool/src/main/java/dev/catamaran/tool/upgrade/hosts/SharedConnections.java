@@ -1,34 +1,45 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
+import java.util.concurrent.ConcurrentHashMap;
+
 /**
- * Lets this process's ssh calls to a host share one connection. The driver calls a starting server's
- * host every few seconds, and some calls lie in the time in which writes fail.
+ * Lets this process's ssh calls to a host share one connection. The driver calls a starting
+ * server's host every few seconds, and some calls lie in the time in which writes fail.
  */
 final class SharedConnections {
- private static final Map<String, List<String>> OPTIONS = new ConcurrentHashMap<>();
+    private static final Map<String, List<String>> OPTIONS = new ConcurrentHashMap<>();
 
- private SharedConnections() {}
+    private SharedConnections() {}
 
- /** The options for ssh; none if there is no place for its socket. */
- static List<String> options(String destination) {
-  return OPTIONS.computeIfAbsent(destination, key -> newSocket());
- }
+    /** The options for ssh; none if there is no place for its socket. */
+    static List<String> options(String destination) {
+        return OPTIONS.computeIfAbsent(destination, key -> newSocket());
+    }
 
- private static List<String> newSocket() {
-  try {
-   // only its owner can enter a temporary folder
-   Path folder = Files.createTempDirectory("catamaran-ssh");
-   Path socket = folder.resolve("s");
-   folder.toFile().deleteOnExit();
-   socket.toFile().deleteOnExit();
-   // a socket's path is limited to about 100 bytes, and ssh appends 17
-   return socket.toString().matches("[\\w/.-]{1,80}") ? List.of("-o", "ControlMaster=auto", "-o", "ControlPersist=30", "-o", "ControlPath=" + socket) : List.of();
-  } catch (IOException e) { return List.of(); }
- }
+    private static List<String> newSocket() {
+        try {
+            // only its owner can enter a temporary folder
+            Path folder = Files.createTempDirectory("catamaran-ssh");
+            Path socket = folder.resolve("s");
+            folder.toFile().deleteOnExit();
+            socket.toFile().deleteOnExit();
+            // a socket's path is limited to about 100 bytes, and ssh appends 17
+            return socket.toString().matches("[\\w/.-]{1,80}")
+                    ? List.of(
+                            "-o",
+                            "ControlMaster=auto",
+                            "-o",
+                            "ControlPersist=30",
+                            "-o",
+                            "ControlPath=" + socket)
+                    : List.of();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
 }

@@ -1,11 +1,10 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import java.util.function.Consumer;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -30,8 +30,8 @@ record Ssh(Optional<Path> config) {
     /** The exit code of ssh itself. */
     static final int NOT_CONNECTED = 255;
 
-/** Their pauses add up to half a minute. */
-private static final int ATTEMPTS = 8;
+    /** Their pauses add up to half a minute. */
+    private static final int ATTEMPTS = 8;
 
     /** One action, ready to be started. */
     record Call(List<String> command, byte[] script) {
@@ -68,21 +68,30 @@ private static final int ATTEMPTS = 8;
                 script);
     }
 
-    interface Action { void run() throws StepFailedException, InterruptedException; }
+    interface Action {
+        void run() throws StepFailedException, InterruptedException;
+    }
 
-/** Repeats an action whose connection has failed. On the host it waits for the earlier attempt. */
-static void retry(Ticker ticker, Consumer<String> log, Action action) throws StepFailedException, InterruptedException {
- for (int attempt = 1; ; attempt++) {
-  try { action.run(); return; }
-  catch (StepFailedException.CommandFailed failed) {
-   if (failed.exitCode() != NOT_CONNECTED || attempt == ATTEMPTS) { throw failed; }
-   log.accept("  the ssh connection failed; trying again");
-   ticker.pause(Duration.ofSeconds(attempt));
-  }
- }
-}
+    /**
+     * Repeats an action whose connection has failed. On the host it waits for the earlier attempt.
+     */
+    static void retry(Ticker ticker, Consumer<String> log, Action action)
+            throws StepFailedException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                action.run();
+                return;
+            } catch (StepFailedException.CommandFailed failed) {
+                if (failed.exitCode() != NOT_CONNECTED || attempt == ATTEMPTS) {
+                    throw failed;
+                }
+                log.accept("  the ssh connection failed; trying again");
+                ticker.pause(Duration.ofSeconds(attempt));
+            }
+        }
+    }
 
-Bash shell(String destination) {
+    Bash shell(String destination) {
         return Bash.of(command(destination, "bash -s"));
     }
 
@@ -94,7 +103,7 @@ Bash shell(String destination) {
             command.addAll(List.of("-o", option));
         }
         command.addAll(SharedConnections.options(config + " " + destination));
-command.addAll(List.of("--", destination, remote));
+        command.addAll(List.of("--", destination, remote));
         return command;
     }
 

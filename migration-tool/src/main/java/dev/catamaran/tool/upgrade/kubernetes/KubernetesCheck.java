@@ -1,16 +1,15 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -277,9 +276,16 @@ final class KubernetesCheck {
         }
     }
 
-    private CheckResult database(String address, String version) throws IOException, InterruptedException {
-        List<String> command = schemaVerb(workspace, address, "check", "--to", version, "--json", "--digests");
-return SchemaAnswer.of(address, CommandProcess.capture(new ProcessBuilder(command), CommandProcess.Input.NONE, file.times().command()));
+    private CheckResult database(String address, String version)
+            throws IOException, InterruptedException {
+        List<String> command =
+                schemaVerb(workspace, address, "check", "--to", version, "--json", "--digests");
+        return SchemaAnswer.of(
+                address,
+                CommandProcess.capture(
+                        new ProcessBuilder(command),
+                        CommandProcess.Input.NONE,
+                        file.times().command()));
     }
 
     /** A verb of {@code schema} that runs in the driver's pod, with a node's saved settings. */

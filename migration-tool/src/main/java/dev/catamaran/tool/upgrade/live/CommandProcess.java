@@ -186,13 +186,15 @@ public record CommandProcess(Path directory, Path folder, Duration limit) {
         }
         Files.delete(pidFile());
         if (!failure.isEmpty()) {
-            throw new StepFailedException.CommandFailed("%s (%s) %s. Its output, all in %s:\n%s"
+            throw new StepFailedException.CommandFailed(
+                    "%s (%s) %s. Its output, all in %s:\n%s"
                             .formatted(
                                     what,
                                     builder.command().get(0),
                                     failure,
                                     log,
-                                    tail(log, offset)), process.exitValue());
+                                    tail(log, offset)),
+                    process.exitValue());
         }
     }
 

@@ -78,8 +78,9 @@ record FingerprintReader(
         if (reply.status() == 503) {
             throw reply.unexpected();
         }
-        // with LDAP, Nacos 2.0 turns a caller without a login away with 500; 404 answers for what is absent
-return reply.isForbidden() || reply.status() == 500 ? "refused" : "allowed";
+        // with LDAP, Nacos 2.0 turns a caller without a login away with 500; 404 answers for what
+        // is absent
+        return reply.isForbidden() || reply.status() == 500 ? "refused" : "allowed";
     }
 
     private static String outcome(ServerReply reply) {

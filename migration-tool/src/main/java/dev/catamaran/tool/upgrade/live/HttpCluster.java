@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.admin.AdminClient;
@@ -12,6 +11,7 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.SwapClient;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -107,9 +107,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
-public ContentClient content() { return new HttpContentClient(this::reader); }
+    public ContentClient content() {
+        return new HttpContentClient(this::reader);
+    }
 
-@Override
+    @Override
     public SwapClient swaps() {
         return new HttpSwapClient(this::reader);
     }

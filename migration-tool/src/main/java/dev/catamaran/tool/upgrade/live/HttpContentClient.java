@@ -1,72 +1,113 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.live.nacos.AccountLists;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.live.nacos.ConfigClient;
-import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.live.nacos.ConfigPages;
-import dev.catamaran.tool.upgrade.plan.Content;
-import dev.catamaran.tool.upgrade.ContentClient;
-import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.live.Credentials;
-import java.util.function.Function;
+import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.AccountLists;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.ContentClient;
+import dev.catamaran.tool.upgrade.plan.Content;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.io.IOException;
 import java.util.List;
-import dev.catamaran.tool.live.nacos.LiveServer;
 import java.util.Map;
 import java.util.Optional;
-import dev.catamaran.tool.live.Parallel;
-import java.util.function.Predicate;
-import dev.catamaran.tool.live.RefusedException;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
 /** Reads the content of running servers in pages, and keeps only names and MD5s. */
 record HttpContentClient(Function<String, NodeReader> nodes) implements ContentClient {
- /** Well below the 20 connections of a server's database pool. */
- private static final int PARALLEL = 4;
+    /** Well below the 20 connections of a server's database pool. */
+    private static final int PARALLEL = 4;
 
- private static final ConfigKey CANARY = new ConfigKey("", Canary.GROUP, new Canary(Canary.Kind.CONFIG, 1, false).name());
+    private static final ConfigKey CANARY =
+            new ConfigKey("", Canary.GROUP, new Canary(Canary.Kind.CONFIG, 1, false).name());
 
- private ConfigClient configs(String address) throws IOException {
-  return new ConfigClient(nodes.apply(address).server(), nodes.apply(address).kind());
- }
+    private ConfigClient configs(String address) throws IOException {
+        return new ConfigClient(nodes.apply(address).server(), nodes.apply(address).kind());
+    }
 
- @Override
- public Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException {
-  ConfigClient client = configs(address);
-  // every gate publishes this canary, so its history tells the time without any clock
-  long historyId = client.history(CANARY).stream().mapToLong(ConfigClient.HistoryEntry::id).max().orElse(0);
-  Map<ContentKey, String> items = new HashMap<>();
-  for (ConfigPages pages = client.pagesOfAllNamespaces(); pages.hasNext(); ) {
-   List<ConfigPages.Row> rows = pages.next().stream().filter(row -> !row.shadow() && !row.key().group().equals(Canary.GROUP)).toList();
-   rows.forEach(row -> items.put(new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()), ContentKey.comparableMd5(row.key(), row.md5())));
-   Parallel.map(rows.stream().map(ConfigPages.Row::key).filter(askForBeta).toList(), PARALLEL, key -> beta(client, key)).forEach(beta -> beta.ifPresent(key -> items.put(key, "")));
-  }
-  Set<ContentKey.Type> unavailable = new HashSet<>();
-  client.namespaces().ids().ifPresentOrElse(ids -> ids.forEach(id -> items.put(new ContentKey(ContentKey.Type.NAMESPACE, id), "")), () -> unavailable.add(ContentKey.Type.NAMESPACE));
-  for (ContentKey.Type type : AccountLists.FIELDS.keySet()) {
-   new AccountLists(client.server(), client.kind()).list(type).ifPresentOrElse(keys -> keys.forEach(key -> items.put(key, "")), () -> unavailable.add(type));
-  }
-  return new Content(items, unavailable, historyId);
- }
+    @Override
+    public Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException {
+        ConfigClient client = configs(address);
+        // every gate publishes this canary, so its history tells the time without any clock
+        long historyId =
+                client.history(CANARY).stream()
+                        .mapToLong(ConfigClient.HistoryEntry::id)
+                        .max()
+                        .orElse(0);
+        Map<ContentKey, String> items = new HashMap<>();
+        for (ConfigPages pages = client.pagesOfAllNamespaces(); pages.hasNext(); ) {
+            List<ConfigPages.Row> rows =
+                    pages.next().stream()
+                            .filter(row -> !row.shadow() && !row.key().group().equals(Canary.GROUP))
+                            .toList();
+            rows.forEach(
+                    row ->
+                            items.put(
+                                    new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()),
+                                    ContentKey.comparableMd5(row.key(), row.md5())));
+            Parallel.map(
+                            rows.stream().map(ConfigPages.Row::key).filter(askForBeta).toList(),
+                            PARALLEL,
+                            key -> beta(client, key))
+                    .forEach(beta -> beta.ifPresent(key -> items.put(key, "")));
+        }
+        Set<ContentKey.Type> unavailable = new HashSet<>();
+        client.namespaces()
+                .ids()
+                .ifPresentOrElse(
+                        ids ->
+                                ids.forEach(
+                                        id ->
+                                                items.put(
+                                                        new ContentKey(
+                                                                ContentKey.Type.NAMESPACE, id),
+                                                        "")),
+                        () -> unavailable.add(ContentKey.Type.NAMESPACE));
+        for (ContentKey.Type type : AccountLists.FIELDS.keySet()) {
+            new AccountLists(client.server(), client.kind())
+                    .list(type)
+                    .ifPresentOrElse(
+                            keys -> keys.forEach(key -> items.put(key, "")),
+                            () -> unavailable.add(type));
+        }
+        return new Content(items, unavailable, historyId);
+    }
 
- private static Optional<ContentKey> beta(ConfigClient client, ConfigKey key) throws IOException {
-  try {
-   return client.readBeta(key).map(beta -> new ContentKey(ContentKey.Type.BETA, key.indexKey()));
-  } catch (ConfigClient.IllegalKeyException e) {
-   // a server that refuses the name serves no beta under it
-   return Optional.empty();
-  }
- }
+    private static Optional<ContentKey> beta(ConfigClient client, ConfigKey key)
+            throws IOException {
+        try {
+            return client.readBeta(key)
+                    .map(beta -> new ContentKey(ContentKey.Type.BETA, key.indexKey()));
+        } catch (ConfigClient.IllegalKeyException e) {
+            // a server that refuses the name serves no beta under it
+            return Optional.empty();
+        }
+    }
 
- @Override
- public List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) throws IOException { return configs(address).history(config); }
+    @Override
+    public List<ConfigClient.HistoryEntry> history(String address, ConfigKey config)
+            throws IOException {
+        return configs(address).history(config);
+    }
 
- @Override
- public boolean takesDefaultPassword(String address) throws IOException {
-  try (LiveServer server = new LiveServer(nodes.apply(address).server().locate(), new Credentials("nacos", "nacos"))) {
-   return !server.token().isEmpty();
-  } catch (RefusedException e) { return false; }
- }
+    @Override
+    public boolean takesDefaultPassword(String address) throws IOException {
+        try (LiveServer server =
+                new LiveServer(
+                        nodes.apply(address).server().locate(),
+                        new Credentials("nacos", "nacos"))) {
+            return !server.token().isEmpty();
+        } catch (RefusedException e) {
+            return false;
+        }
+    }
 }

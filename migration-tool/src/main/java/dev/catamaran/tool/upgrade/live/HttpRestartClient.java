@@ -14,6 +14,7 @@ import dev.catamaran.tool.live.nacos.ConfigPages;
 import dev.catamaran.tool.live.nacos.EditExpiry;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LegacyRaft;
+import dev.catamaran.tool.live.nacos.ListCache;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.NamingClients;
 import dev.catamaran.tool.live.nacos.ServerApi;
@@ -93,11 +94,11 @@ record HttpRestartClient(
     }
 
     @Override
-public void avoidUpstream(String member, String server) throws IOException {
- nodes.apply(member).admin().post("/upstream", Map.of("writes", "auto", "avoid", server));
-}
+    public void avoidUpstream(String member, String server) throws IOException {
+        nodes.apply(member).admin().post("/upstream", Map.of("writes", "auto", "avoid", server));
+    }
 
-@Override
+    @Override
     public void transferLeader(String address, String group, String successor) throws IOException {
         Member member = Member.parse(successor).orElseThrow();
         nodes.apply(address)
@@ -108,6 +109,12 @@ public void avoidUpstream(String member, String server) throws IOException {
     @Override
     public List<String> connections(String address) throws IOException {
         return api(address).connections().stream().map(ServerApi.Connection::id).toList();
+    }
+
+    @Override
+    public boolean hasOnlyJavaClients(String address) throws IOException {
+        return api(address).connections().stream()
+                .allMatch(one -> one.agent().startsWith("Nacos-Java-Client"));
     }
 
     @Override
@@ -193,7 +200,7 @@ public void avoidUpstream(String member, String server) throws IOException {
     @Override
     public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
         if (nodes.apply(address).read().runsNacos2OrLater()) {
-            new EditExpiry(server(address)).touch(services);
+            new ListCache(server(address)).refresh(services);
             return;
         }
         for (ServiceKey service : services) {

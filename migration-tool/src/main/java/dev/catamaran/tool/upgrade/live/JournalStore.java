@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.upgrade.plan.Content;
-import java.nio.file.NoSuchFileException;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.job.Claim;
@@ -14,6 +12,7 @@ import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.JobStore;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.FileOutputStream;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ record JournalStore(
     private static final String PROGRESS = "progress.json";
     private static final String FINGERPRINT = "fingerprint.json";
     private static final String CONTENT = "content.json";
-private static final String TIMELINE = "timeline.jsonl";
+    private static final String TIMELINE = "timeline.jsonl";
 
     /** Counts the saves of a job, which tells the newer of two copies. */
     private static final String REVISION = "revision";
@@ -139,21 +139,31 @@ private static final String TIMELINE = "timeline.jsonl";
     }
 
     @Override
-    public Baseline baseline() throws IOException { return read(baselineFile(), Baseline.class).orElse(Baseline.EMPTY); }
+    public Baseline baseline() throws IOException {
+        return read(baselineFile(), Baseline.class).orElse(Baseline.EMPTY);
+    }
 
-private static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
- try { return Optional.of(JSON.readValue(Files.readAllBytes(file), type)); }
- catch (NoSuchFileException e) { return Optional.empty(); }
- catch (JacksonException e) { throw new IOException(file + " is damaged. Go on with --take-over", e); }
-}
+    private static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
+        try {
+            return Optional.of(JSON.readValue(Files.readAllBytes(file), type));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (JacksonException e) {
+            throw new IOException(file + " is damaged. Go on with --take-over", e);
+        }
+    }
 
-@Override
-public void saveContent(Content content) throws IOException { DurableFiles.replace(folder.resolve(CONTENT), JSON.writeValueAsBytes(content)); }
+    @Override
+    public void saveContent(Content content) throws IOException {
+        DurableFiles.replace(folder.resolve(CONTENT), JSON.writeValueAsBytes(content));
+    }
 
-@Override
-public Optional<Content> content() throws IOException { return read(folder.resolve(CONTENT), Content.class); }
+    @Override
+    public Optional<Content> content() throws IOException {
+        return read(folder.resolve(CONTENT), Content.class);
+    }
 
-private Path baselineFile() {
+    private Path baselineFile() {
         return folder.resolve("baseline.json");
     }
 

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.live;
 
-import java.io.IOException;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
@@ -8,6 +7,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +60,8 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
         return platform.traffic();
     }
 
-@Override
-public List<String> bootProblems() throws IOException, InterruptedException { return platform.bootProblems(); }
+    @Override
+    public List<String> bootProblems() throws IOException, InterruptedException {
+        return platform.bootProblems();
+    }
 }

@@ -1,38 +1,71 @@
 package dev.catamaran.tool.upgrade.live;
 
-import java.util.ArrayList;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
-import java.util.stream.Collectors;
 import dev.catamaran.tool.upgrade.plan.Finding;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+
 /** Reads the answer of {@code schema check --json}, run with a node's saved settings. */
 public final class SchemaAnswer {
- private SchemaAnswer() {}
+    private SchemaAnswer() {}
 
- public static CheckResult of(String address, CommandProcess.Output output) {
-  // a login's profile may have printed something first
-  int start = ("\n" + output.out()).indexOf("\n{");
-  JsonNode json;
-  try {
-   json = JsonMapper.shared().readTree(start < 0 ? "" : output.out().substring(start));
-  } catch (JacksonException cutOff) { json = MissingNode.getInstance(); }
-  if (!json.has("findings")) {
-   return CheckResult.of(List.of(new Finding(address, "node-unusable", "the database cannot be checked with the node's settings: " + output.error(), "repair that")));
-  }
-  List<Finding> findings = new ArrayList<>();
-  List<String> warnings = new ArrayList<>();
-  for (JsonNode found : json.path("findings")) {
-   if (found.hasNonNull("check")) {
-    findings.add(new Finding(address, found.path("check").asString(), found.path("evidence").asString(""), found.path("remedy").asString("")));
-   } else {
-    warnings.add("Database (%s): %s. %s".formatted(found.path("code").asString(""), found.path("what").asString(""), found.path("todo").asString("")));
-   }
-  }
-  return new CheckResult(findings, warnings, List.of(), List.of(), false, json.has("digests") ? Map.of(address, json.path("digests").valueStream().map(JsonNode::asString).collect(Collectors.toSet())) : Map.of());
- }
+    public static CheckResult of(String address, CommandProcess.Output output) {
+        // a login's profile may have printed something first
+        int start = ("\n" + output.out()).indexOf("\n{");
+        JsonNode json;
+        try {
+            json = JsonMapper.shared().readTree(start < 0 ? "" : output.out().substring(start));
+        } catch (JacksonException cutOff) {
+            json = MissingNode.getInstance();
+        }
+        if (!json.has("findings")) {
+            return CheckResult.of(
+                    List.of(
+                            new Finding(
+                                    address,
+                                    "node-unusable",
+                                    "the database cannot be checked with the node's settings: "
+                                            + output.error(),
+                                    "repair that")));
+        }
+        List<Finding> findings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (JsonNode found : json.path("findings")) {
+            if (found.hasNonNull("check")) {
+                findings.add(
+                        new Finding(
+                                address,
+                                found.path("check").asString(),
+                                found.path("evidence").asString(""),
+                                found.path("remedy").asString("")));
+            } else {
+                warnings.add(
+                        "Database (%s): %s. %s"
+                                .formatted(
+                                        found.path("code").asString(""),
+                                        found.path("what").asString(""),
+                                        found.path("todo").asString("")));
+            }
+        }
+        return new CheckResult(
+                findings,
+                warnings,
+                List.of(),
+                List.of(),
+                false,
+                json.has("digests")
+                        ? Map.of(
+                                address,
+                                json.path("digests")
+                                        .valueStream()
+                                        .map(JsonNode::asString)
+                                        .collect(Collectors.toSet()))
+                        : Map.of());
+    }
 }

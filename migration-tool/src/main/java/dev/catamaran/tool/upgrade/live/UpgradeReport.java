@@ -159,11 +159,18 @@ public record UpgradeReport(
     }
 
     private String exposures() {
- String items = events.stream().filter(event -> event.kind() == Event.Kind.EXPOSURE).map(event -> "<li>" + escape(event.text()) + "</li>\n").distinct().collect(joining());
- return items.isEmpty() ? "" : "<h2>What the upgrade does not close</h2>\n<ul>" + items + "</ul>\n";
-}
+        String items =
+                events.stream()
+                        .filter(event -> event.kind() == Event.Kind.EXPOSURE)
+                        .map(event -> "<li>" + escape(event.text()) + "</li>\n")
+                        .distinct()
+                        .collect(joining());
+        return items.isEmpty()
+                ? ""
+                : "<h2>What the upgrade does not close</h2>\n<ul>" + items + "</ul>\n";
+    }
 
-private List<Row> timeline() {
+    private List<Row> timeline() {
         JobProgress progress = result.progress();
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < progress.done().size(); i++) {

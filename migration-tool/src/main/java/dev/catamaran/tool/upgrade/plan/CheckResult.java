@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.plan;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +21,8 @@ public record CheckResult(
         List<String> notes,
         List<Client> clients,
         List<String> releases,
-        boolean embedded, @JsonIgnore Map<String, Set<String>> stores) {
+        boolean embedded,
+        @JsonIgnore Map<String, Set<String>> stores) {
 
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
@@ -29,9 +30,16 @@ public record CheckResult(
         this(findings, notes, List.of(), List.of(), false);
     }
 
-    public CheckResult(List<Finding> findings, List<String> notes, List<Client> clients, List<String> releases, boolean embedded) { this(findings, notes, clients, releases, embedded, Map.of()); }
+    public CheckResult(
+            List<Finding> findings,
+            List<String> notes,
+            List<Client> clients,
+            List<String> releases,
+            boolean embedded) {
+        this(findings, notes, clients, releases, embedded, Map.of());
+    }
 
-public static CheckResult of(List<Finding> findings) {
+    public static CheckResult of(List<Finding> findings) {
         return new CheckResult(findings, List.of());
     }
 
@@ -40,14 +48,15 @@ public static CheckResult of(List<Finding> findings) {
     }
 
     public CheckResult and(CheckResult other) {
-Map<String, Set<String>> allStores = new TreeMap<>(stores);
-allStores.putAll(other.stores);
+        Map<String, Set<String>> allStores = new TreeMap<>(stores);
+        allStores.putAll(other.stores);
         return new CheckResult(
                 join(findings, other.findings),
                 join(notes, other.notes).stream().distinct().toList(),
                 join(clients, other.clients),
                 join(releases, other.releases),
-                embedded || other.embedded, allStores);
+                embedded || other.embedded,
+                allStores);
     }
 
     private static <T> List<T> join(List<T> first, List<T> second) {

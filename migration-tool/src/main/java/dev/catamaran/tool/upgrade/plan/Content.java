@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.plan;
 
-import java.util.stream.Collectors;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import java.util.HashSet;
@@ -8,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * The configs, betas, namespaces, users, roles and permissions that a server shows.
  *
@@ -15,52 +16,88 @@ import java.util.Set;
  * @param unavailable the types for which the server has no route
  * @param historyId an id of the config history that every later change exceeds
  */
-public record Content(Map<ContentKey, String> items, Set<ContentKey.Type> unavailable, long historyId) {
- /** With {@code --accept}, a difference is reported and does not stop the run. */
- public static final String CHANGED = "content-changed";
+public record Content(
+        Map<ContentKey, String> items, Set<ContentKey.Type> unavailable, long historyId) {
+    /** With {@code --accept}, a difference is reported and does not stop the run. */
+    public static final String CHANGED = "content-changed";
 
- /**
-  * What is missing or has another MD5 in a later reading. Additions are no difference.
-  *
-  * @param mergesPublic whether Nacos 3.x is involved, whose default namespace is named public
-  */
- public Set<ContentKey> differingIn(Content later, boolean mergesPublic) {
-  return items.entrySet().stream()
-   .filter(item -> !later.unavailable.contains(item.getKey().type()))
-   .filter(item -> !later.md5(item.getKey(), mergesPublic).equals(Optional.of(item.getValue())))
-   .map(Map.Entry::getKey).collect(Collectors.toCollection(HashSet::new));
- }
+    /**
+     * What is missing or has another MD5 in a later reading. Additions are no difference.
+     *
+     * @param mergesPublic whether Nacos 3.x is involved, whose default namespace is named public
+     */
+    public Set<ContentKey> differingIn(Content later, boolean mergesPublic) {
+        return items.entrySet().stream()
+                .filter(item -> !later.unavailable.contains(item.getKey().type()))
+                .filter(
+                        item ->
+                                !later.md5(item.getKey(), mergesPublic)
+                                        .equals(Optional.of(item.getValue())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
 
- /** The value of an item; empty if it is missing. */
- public Optional<String> md5(ContentKey key, boolean mergesPublic) {
-  if (items.containsKey(key) || !mergesPublic) { return Optional.ofNullable(items.get(key)); }
-  if (key.equals(new ContentKey(ContentKey.Type.NAMESPACE, ConfigKey.PUBLIC))) { return Optional.of(""); }
-  return key.config().filter(Content::isInMergedNamespace)
-    .map(config -> ContentKey.of(key.type(), List.of(config.namespace().isEmpty() ? ConfigKey.PUBLIC : "", config.group(), config.dataId())))
-    .map(items::get);
- }
+    /** The value of an item; empty if it is missing. */
+    public Optional<String> md5(ContentKey key, boolean mergesPublic) {
+        if (items.containsKey(key) || !mergesPublic) {
+            return Optional.ofNullable(items.get(key));
+        }
+        if (key.equals(new ContentKey(ContentKey.Type.NAMESPACE, ConfigKey.PUBLIC))) {
+            return Optional.of("");
+        }
+        return key.config()
+                .filter(Content::isInMergedNamespace)
+                .map(
+                        config ->
+                                ContentKey.of(
+                                        key.type(),
+                                        List.of(
+                                                config.namespace().isEmpty()
+                                                        ? ConfigKey.PUBLIC
+                                                        : "",
+                                                config.group(),
+                                                config.dataId())))
+                .map(items::get);
+    }
 
- /** Whether Nacos 3.x shows this config in its default namespace. */
- public static boolean isInMergedNamespace(ConfigKey config) { return config.namespace().isEmpty() || config.namespace().equals(ConfigKey.PUBLIC); }
+    /** Whether Nacos 3.x shows this config in its default namespace. */
+    public static boolean isInMergedNamespace(ConfigKey config) {
+        return config.namespace().isEmpty() || config.namespace().equals(ConfigKey.PUBLIC);
+    }
 
- /** What a database with these digests lacks, apart from what has changed by a later reading. */
- public Set<ContentKey> lackingIn(Set<String> digests, Content later) {
-  return items.entrySet().stream()
-   .filter(item -> item.getValue().equals(later.items.get(item.getKey())))
-   .filter(item -> !digests.contains(item.getKey().digest(item.getValue())))
-   .map(Map.Entry::getKey).collect(Collectors.toSet());
- }
+    /** What a database with these digests lacks, apart from what has changed by a later reading. */
+    public Set<ContentKey> lackingIn(Set<String> digests, Content later) {
+        return items.entrySet().stream()
+                .filter(item -> item.getValue().equals(later.items.get(item.getKey())))
+                .filter(item -> !digests.contains(item.getKey().digest(item.getValue())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
 
- /** Nacos adds such a user at each directory user's first login. True if that is unknown. */
- public boolean mayHaveLdapUsers() {
-  return unavailable.contains(ContentKey.Type.USER) || items.keySet().stream().anyMatch(key -> key.type() == ContentKey.Type.USER && key.name().startsWith("LDAP_"));
- }
+    /** Nacos adds such a user at each directory user's first login. True if that is unknown. */
+    public boolean mayHaveLdapUsers() {
+        return unavailable.contains(ContentKey.Type.USER)
+                || items.keySet().stream()
+                        .anyMatch(
+                                key ->
+                                        key.type() == ContentKey.Type.USER
+                                                && key.name().startsWith("LDAP_"));
+    }
 
- /** How many of each type can be compared with another reading, such as "2 configs, 1 user". */
- public String counts(Content other, Set<ContentKey.Type> types) {
-  return types.stream().sorted().map(type -> {
-    long count = items.keySet().stream().filter(key -> key.type() == type).count();
-    return unavailable.contains(type) || other.unavailable.contains(type) ? "no " + type.title() + "s (the server does not list them)" : count + " " + type.title() + (count == 1 ? "" : "s");
-  }).collect(Collectors.joining(", "));
- }
+    /** How many of each type can be compared with another reading, such as "2 configs, 1 user". */
+    public String counts(Content other, Set<ContentKey.Type> types) {
+        return types.stream()
+                .sorted()
+                .map(
+                        type -> {
+                            long count =
+                                    items.keySet().stream()
+                                            .filter(key -> key.type() == type)
+                                            .count();
+                            return unavailable.contains(type) || other.unavailable.contains(type)
+                                    ? "no " + type.title() + "s (the server does not list them)"
+                                    : count + " " + type.title() + (count == 1 ? "" : "s");
+                        })
+                .collect(Collectors.joining(", "));
+    }
 }

@@ -24,7 +24,7 @@ public record Inventory(
         List<InstanceRecord> registered) {
 
     /** The instances of both kinds. */
-    Stream<InstanceRecord> instances() {
+    public Stream<InstanceRecord> instances() {
         return Stream.concat(
                 registered.stream(),
                 records.entries().values().stream()

@@ -10,8 +10,8 @@ public record Event(long atMs, Kind kind, String text, int live, int visible) {
 
     /** What happened. */
     public enum Kind {
-/** Something that was open to attackers before the upgrade, and stays so. */
-EXPOSURE,
+        /** Something that was open to attackers before the upgrade, and stays so. */
+        EXPOSURE,
 
         SAMPLE,
         /** A symptom, recorded when it has ended. */

@@ -1,10 +1,11 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.StepFailedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.companion.Setting;
+import dev.catamaran.tool.upgrade.Simulation;
+import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -12,7 +13,6 @@ import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
-import dev.catamaran.tool.upgrade.Simulation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,34 +170,69 @@ class HostsTest {
     }
 
     @ParameterizedTest
-@CsvSource({"starters=/etc/cron.d/nacos, other-starter", "dependents=seata.service, dependent-unit"})
-void whatCanStartTheOldServerIsAFindingUntilItIsAccepted(String fact, String check) throws Exception {
- Host host = first(text(HEALTHY));
- assertThat(HostFindings.ofOtherStarters(host, Facts.parse(fact), Set.of())).extracting(Finding::check).containsExactly(check);
- assertThat(HostFindings.ofOtherStarters(host, Facts.parse(fact), Set.of(check))).isEmpty();
-}
+    @CsvSource({
+        "starters=/etc/cron.d/nacos, other-starter",
+        "dependents=seata.service, dependent-unit"
+    })
+    void whatCanStartTheOldServerIsAFindingUntilItIsAccepted(String fact, String check)
+            throws Exception {
+        Host host = first(text(HEALTHY));
+        assertThat(HostFindings.ofOtherStarters(host, Facts.parse(fact), Set.of()))
+                .extracting(Finding::check)
+                .containsExactly(check);
+        assertThat(HostFindings.ofOtherStarters(host, Facts.parse(fact), Set.of(check))).isEmpty();
+    }
 
-@ParameterizedTest
-@CsvSource({"1, false, true", "0, true, true", "1, true, false", "0, false, false", "'', true, false"})
-void theOpenDatabaseMustBeOfTheKindThatTheSettingsName(String open, boolean named, boolean refused) throws Exception {
- assertThat(HostFindings.ofStore(first(text(HEALTHY)), Facts.parse("derby-open=" + open), named).isPresent()).isEqualTo(refused);
-}
+    @ParameterizedTest
+    @CsvSource({
+        "1, false, true",
+        "0, true, true",
+        "1, true, false",
+        "0, false, false",
+        "'', true, false"
+    })
+    void theOpenDatabaseMustBeOfTheKindThatTheSettingsName(
+            String open, boolean named, boolean refused) throws Exception {
+        assertThat(
+                        HostFindings.ofStore(
+                                        first(text(HEALTHY)),
+                                        Facts.parse("derby-open=" + open),
+                                        named)
+                                .isPresent())
+                .isEqualTo(refused);
+    }
 
-@Test
-void aRebootMustStartWhatRunsAndNothingElse() throws Exception {
- Facts units = Facts.parse("unit.nacos=disabled active\nunit.catamaran=enabled inactive\nunit.nacos2=disabled active\nunit.nacos-2.5.1=disabled failed");
- assertThat(HostFindings.ofBoot(first(text(HEALTHY)), units)).map(problem -> problem.replaceFirst(".*: ", "")).containsExactly("systemctl disable catamaran", "systemctl enable nacos2");
-}
+    @Test
+    void aRebootMustStartWhatRunsAndNothingElse() throws Exception {
+        Facts units =
+                Facts.parse(
+                        "unit.nacos=disabled active\n"
+                                + "unit.catamaran=enabled inactive\n"
+                                + "unit.nacos2=disabled active\n"
+                                + "unit.nacos-2.5.1=disabled failed");
+        assertThat(HostFindings.ofBoot(first(text(HEALTHY)), units))
+                .map(problem -> problem.replaceFirst(".*: ", ""))
+                .containsExactly("systemctl disable catamaran", "systemctl enable nacos2");
+    }
 
-@ParameterizedTest
-@CsvSource({"255, 7", "1, 0"})
-void onlyAFailedConnectionIsRetried(int exitCode, int retries) {
- List<String> log = new ArrayList<>();
- assertThatThrownBy(() -> Ssh.retry(new Simulation(1).observer().ticker(), log::add, () -> { throw new StepFailedException.CommandFailed("stop failed", exitCode); })).hasMessage("stop failed");
- assertThat(log).hasSize(retries);
-}
+    @ParameterizedTest
+    @CsvSource({"255, 7", "1, 0"})
+    void onlyAFailedConnectionIsRetried(int exitCode, int retries) {
+        List<String> log = new ArrayList<>();
+        assertThatThrownBy(
+                        () ->
+                                Ssh.retry(
+                                        new Simulation(1).observer().ticker(),
+                                        log::add,
+                                        () -> {
+                                            throw new StepFailedException.CommandFailed(
+                                                    "stop failed", exitCode);
+                                        }))
+                .hasMessage("stop failed");
+        assertThat(log).hasSize(retries);
+    }
 
-@Test
+    @Test
     void aSupervisorWouldRestartTheOldServer() {
         assertThat(HostFindings.unmanaged("a", Facts.parse("unit=none\nparent=supervisord")))
                 .isPresent();
