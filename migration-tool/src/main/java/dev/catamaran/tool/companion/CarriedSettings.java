@@ -59,7 +59,7 @@ final class CarriedSettings {
                     "management.server.port",
                     "management.endpoints.web.exposure.include",
                     "nacos.config.retention.days",
-                    "nacos.naming.expireInstance",
+                    SuccessorSettings.APPLY_STORED_SWITCHES, "nacos.naming.expireInstance",
                     "nacos.core.member.lookup.type",
                     "nacos.core.param.check.enabled",
                     "address.server.domain",

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.companion;
 
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
@@ -63,6 +65,7 @@ public final class ImageVariables {
     private final NacosProperties old;
     private final CompanionSettings derived;
     private final boolean nacos3;
+private final boolean ignoresStoredSwitches;
     private final boolean standalone;
 
     public ImageVariables(ProcessSettings process) {
@@ -71,7 +74,8 @@ public final class ImageVariables {
 
     /** For the image of this release. */
     public ImageVariables(ProcessSettings process, String release) {
-        this.nacos3 = release.startsWith("3.");
+        this.nacos3 = MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
+this.ignoresStoredSwitches = MemberVersion.parse(release).filter(NacosReleases::ignoresStoredSwitches).isPresent();
         this.standalone = DatabaseSettings.of(process).standalone();
         this.process = process;
         this.old = process.properties();
@@ -97,6 +101,7 @@ public final class ImageVariables {
                 .forEach(key -> old.get(key).ifPresent(value -> settings.put(key, value)));
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
+if (ignoresStoredSwitches) { settings.put(SuccessorSettings.APPLY_STORED_SWITCHES, "true"); }
         SortedMap<String, String> variables = variables(settings);
         if (standalone) {
             variables.put("NACOS_SERVER_IP", SuccessorSettings.STANDALONE_IP);

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.companion;
 
+import dev.catamaran.tool.release.NacosReleases;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,7 +26,10 @@ public final class SuccessorSettings {
     /** A standalone server's name for itself. Its raft would stop at any change of address. */
     public static final String STANDALONE_IP = "127.0.0.1";
 
-    private SuccessorSettings() {}
+    /** Lets the driver's pause of the expiry checks reach a server of 2.2.0 to 2.4.0 while it starts. */
+static final String APPLY_STORED_SWITCHES = "nacos.naming.use-new-raft.first";
+
+private SuccessorSettings() {}
 
     /**
      * Rewrites the distribution's settings; its own stay beside them, ending in {@code .dist}. The
@@ -68,7 +72,8 @@ public final class SuccessorSettings {
                 member.database().standalone() ? STANDALONE_IP : address.host());
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
-        if (nacos.version().major() >= 3) {
+        if (NacosReleases.ignoresStoredSwitches(nacos.version())) { settings.put(APPLY_STORED_SWITCHES, "true"); }
+if (NacosReleases.isNacos3(nacos.version())) {
             Nacos3Settings.convert(settings, derived.carried().properties());
         }
         Properties properties = new Properties();

@@ -96,7 +96,8 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
         return observer.cluster().fingerprint(address, observer.file().hasConfigs());
     }
 
-    void requireFingerprint() throws IOException, StepFailedException, InterruptedException {
+    /** Gives the nodes 20 s from the time since which they are ready, and at least 10 s. */
+void requireFingerprint(long readySinceMs) throws IOException, StepFailedException, InterruptedException {
         Fingerprint before = job.store().fingerprint();
         // a member that deviates may be the reason for a rollback
         if (before.probes().isEmpty() || job.progress().rollback()) {
@@ -109,9 +110,7 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
         // clients are affected meanwhile, so this does not wait as long as the other checks
         observer.await(
                 "every node to behave as before the upgrade",
-                Duration.ofSeconds(20),
-                () -> {
-                    List<String> deviations = new ArrayList<>();
+                Duration.ofMillis(Math.max(10_000, readySinceMs + 20_000 - observer.ticker().nowMs())), () -> { List<String> deviations = new ArrayList<>();
                     for (String address : observer.file().addresses()) {
                         Fingerprint now = fingerprint(address);
                         deviations.addAll(before.deviations(address, now, ignored));
@@ -172,7 +171,7 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
             throws IOException, StepFailedException, InterruptedException {
         awaitReady(step);
         canaries.check();
-        requireFingerprint();
+        requireFingerprint(observer.ticker().nowMs());
         Baseline before = job.store().baseline();
         List<Inventory> last = new ArrayList<>();
         try {

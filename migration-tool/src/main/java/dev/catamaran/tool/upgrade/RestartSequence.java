@@ -229,7 +229,7 @@ final class RestartSequence {
             if (step.swapsForward()) {
                 requireTokens(node);
             }
-            gate.requireFingerprint();
+            gate.requireFingerprint(readySinceMs);
         }
         if (step.kind() == Step.Kind.NACOS2) {
             avoidUpstream("");

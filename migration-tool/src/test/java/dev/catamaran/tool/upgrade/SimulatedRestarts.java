@@ -225,7 +225,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     @Override
     public long instanceCount(String address) throws IOException {
         cluster.reach(address);
-        return cluster.ephemeral.size() - (cluster.nowMs() < registeredAgainAtMs ? 1 : 0);
+        return cluster.ephemeral.size() - (cluster.nowMs() < registeredAgainAtMs ? 1L : 0L);
     }
 
     @Override

@@ -91,7 +91,10 @@ final class Hosts implements AutoCloseable {
         return new ProcessBuilder(script("on", List.of("" + host, "sh", "-ec", shellScript)));
     }
 
-    /** Changes the firewall of a host. */
+    /** Runs statements in Nacos's database. */
+void sql(String statements) throws IOException { execute(new ProcessBuilder(script("sql", List.of("-e", statements)))); }
+
+/** Changes the firewall of a host. */
     void nft(int host, String commands) throws IOException {
         execute(new ProcessBuilder(script("net", List.of("" + host, "nft", commands))));
     }

@@ -139,11 +139,11 @@ class HostsUpgradeIT {
                 run -> {
                     init(run);
                     checkNamesABlockedPort(run);
-                    run.driver.expect(0, "upgrade", "check", FILE);
+gateNamesLostContent(run);
                     for (PlantedFault fault : PlantedFault.values()) {
                         isUndone(run, fault);
                     }
-                    run.driver.expect(0, "upgrade", FILE, "--yes", "--json");
+                    finishDespiteADroppedConnection(run);
                     run.probe("after");
                     run.audit();
                     assertEndsOnNacos2(run);
@@ -170,7 +170,32 @@ class HostsUpgradeIT {
                 .contains(Hosts.ip(2) + ":9849");
     }
 
-    private static void isUndone(HostsRun run, PlantedFault fault) throws IOException {
+    private static void gateNamesLostContent(HostsRun run) throws IOException {
+ String rows = """
+  INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create, gmt_modified) VALUES (1, 'shop', 'Shop', 0, 0);
+  INSERT INTO config_info (data_id, group_id, tenant_id, content, md5) VALUES ('quiet', 'G', 'shop', 'a', MD5('a'));
+  INSERT INTO users VALUES ('auditor', 'none', TRUE);
+  """;
+ run.hosts.sql(rows + "INSERT INTO config_info_beta (data_id, group_id, tenant_id, content, md5, beta_ips) VALUES ('quiet', 'G', 'shop', 'b', MD5('b'), '127.0.0.9')");
+ run.driver.expect(0, "upgrade", FILE, "--until", "backup");
+ run.note("fault: a config, a user and a namespace are lost");
+ run.hosts.sql("DELETE FROM tenant_info; DELETE FROM config_info WHERE tenant_id = 'shop'; DELETE FROM users WHERE username = 'auditor'");
+ run.softly.assertThat(run.driver.expect(1, "upgrade", FILE, "--until", "schema").text())
+   .contains("config shop/G/quiet is missing", "user auditor is missing", "namespace shop is missing").doesNotContain("application.yaml");
+ run.hosts.sql(rows);
+}
+
+/** The member's unit ends the operator's ssh sessions while the driver stops it. */
+private static void finishDespiteADroppedConnection(HostsRun run) throws IOException {
+ run.hosts.on(2, """
+  mkdir -p /etc/systemd/system/catamaran.service.d
+  printf '[Service]\\nExecStopPost=+pkill -KILL -u operator sshd\\n' >/etc/systemd/system/catamaran.service.d/drop.conf
+  systemctl daemon-reload
+  """);
+ run.softly.assertThat(run.driver.expect(0, "upgrade", FILE, "--yes", "--json").text()).contains("the ssh connection failed; trying again", "1 beta, 1 namespace, 3 users");
+}
+
+private static void isUndone(HostsRun run, PlantedFault fault) throws IOException {
         run.note("fault: " + fault);
         fault.plant(run.hosts);
         run.expectUndo(

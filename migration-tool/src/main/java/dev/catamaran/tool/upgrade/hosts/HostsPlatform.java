@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.Credentials;
@@ -92,7 +94,9 @@ public final class HostsPlatform implements Platform {
     @Override
     public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
-        Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to()));
+        // such a server would expire live instances while it starts, although the checks are paused
+boolean ignoresPause = file.way() != Way.SINGLE && MemberVersion.parse(step.from()).filter(NacosReleases::ignoresStoredSwitches).isPresent();
+Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to(), ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : ""));
         // on standard input, because arguments and files would show the password
         CommandProcess.Input login =
                 name == CommandName.PROVE_NACOS2 && !admin.isNone()

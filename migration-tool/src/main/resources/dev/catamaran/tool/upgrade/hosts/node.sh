@@ -477,11 +477,21 @@ start_nacos1() {
 }
 
 # Without a unit, the saved command line is the only record of the options that a server was given.
+# $variable, if set, is a NAME=VALUE for this start alone.
 start_saved() {
-    if [ "$unit" != none ]; then
+    local status=0 drop_in=${system_root:-}/run/systemd/system/${unit%.service}.service.d/catamaran.conf
+    if [ "$unit" != none ] && [ -n "${variable:-}" ]; then
+        printf '[Service]\nEnvironment=%s\n' "$variable" |
+            as_root sh -ec 'umask 022; mkdir -p "${0%/*}"; cat >"$0"' "$drop_in"
+        as_root systemctl daemon-reload
+        as_root systemctl start "$unit" || status=$?
+        as_root rm "$drop_in"
+        as_root systemctl daemon-reload
+        return "$status"
+    elif [ "$unit" != none ]; then
         as_root systemctl start "$unit"
     elif [ -z "$(pids_of "$1")" ]; then
-        as_user env -i setsid /bin/bash -euc 'arguments=() dotted=()
+        as_user env -i ${variable:+"$variable"} setsid /bin/bash -euc 'arguments=() dotted=()
             while IFS= read -rd "" one; do arguments+=("$one"); done <"$0/cmdline"
             cd "$(<"$0/cwd")" || cd /
             while IFS= read -rd "" one; do export "$one" 2>/dev/null || dotted+=("$one"); done <"$0/environ"
@@ -619,14 +629,14 @@ unpack-records) catamaran upgrade home unpack "$home" ;;
 prepare-nacos1) catamaran upgrade home for-nacos1 "$home" ;;
 start-nacos1) start_nacos1 ;;
 
-# $1 and $2 are the earlier and the later release
+# $1 and $2 are the earlier and the later release, and $3 is a variable for the earlier one
 stop-old) stop_server "$(old_server "$1")" ;;
 prepare-new) prepare_new "$(old_server "$1")" "nacos-$2" ;;
 start-new) start_server "nacos-$2" ;;
 stop-new) stop_server "nacos-$2" ;;
 return-derby) catamaran upgrade home return-derby "$home" --nacos "$nacos2" ;;
-start-old) start_server "$(old_server "$1")" ;;
+start-old) variable=$3 start_server "$(old_server "$1")" ;;
 stop-same) stop_same "$1" ;;
-start-same) start_same ;;
+start-same) variable=$3 start_same ;;
 *) fail "there is no action $action" ;;
 esac)

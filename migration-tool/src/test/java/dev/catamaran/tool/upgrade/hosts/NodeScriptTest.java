@@ -27,12 +27,13 @@ class NodeScriptTest {
             systemctl() {
                 local units=$system_root/etc/systemd/system name=${*: -1}.service
                 [ "$1" != "${broken:-}" ] || return 1
-                [ "$1" != "${ignored:-}" ] || return 0
+                [[ $1 != "${ignored:-}" && $1 != daemon-reload ]] || return 0
                 [ -e "$units/$name" ] || { [ "$1" = show ] && echo LoadState=not-found; return; }
                 case $1 in
                 show) echo LoadState=loaded ;;
                 is-enabled) [ -L "$units/a.wants/$name" ] && echo enabled || { echo disabled; return 1; } ;;
                 is-active) echo inactive; return 3 ;;
+                start) cat "$system_root/run/systemd/system/$name.d"/* || true ;;
                 enable) ln -sf "../$name" "$units/a.wants/" ;;
                 disable) find "$units" -name "$name" -type l -delete ;;
                 stop) echo begins >>"$dir/stops"; sleep "${slow:-0}"; echo ends >>"$dir/stops" ;;
@@ -121,6 +122,12 @@ class NodeScriptTest {
     }
 
     @Test
+void aVariableReachesOneStartOfTheOperatorsUnit() throws Exception {
+ assertThat(bash(action("start-old 2.2.3 2.5.1 A=b")).out()).contains("Environment=A=b");
+ assertThat(root.resolve("run/systemd/system/nacos.service.d")).isEmptyDirectory();
+}
+
+@Test
     void aRepeatedActionWaitsForTheEarlierOne() throws Exception {
         prepare("slow=0.2; " + action("stop-nacos1") + " & " + action("stop-nacos1") + "; wait");
         assertThat(root.resolve("upgrade/stops")).hasContent("begins\nends\n".repeat(4));
