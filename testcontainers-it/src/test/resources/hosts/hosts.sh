@@ -11,6 +11,8 @@
 #       storage=mysql|derby     Derby only for a standalone server
 #       earlier=ARCHIVE         a Nacos 1.4 that runs in the home first, and gets some records
 #       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
+#       hardened=no|yes         yes: Java 8 only, umask 077, a banner, /tmp as noexec, data on a mount,
+#                               linked logs, and a unit that requires Nacos's
 #       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
@@ -19,6 +21,7 @@
 #   hosts.sh on DIR N COMMAND...    run as root on host N (1 to 3)
 #   hosts.sh net DIR N COMMAND...   run a program of this machine, such as nft, in host N's network
 #   hosts.sh sql DIR                run the SQL on standard input in the database "nacos"
+#   hosts.sh reboot DIR             shut all hosts down, and boot them again
 #   hosts.sh down DIR               end everything, and keep the logs in DIR/logs
 #
 # DIR/ssh_config logs in as "operator", who may use sudo and has umask 027, also under sudo.
@@ -198,7 +201,7 @@ After=network.target
 [Service]
 Type=forking
 User=nacos
-Environment=JAVA_HOME=$JAVA8 JAVA_OPT=$java_opt
+Environment=JAVA_HOME=$JAVA8 "JAVA_OPT=$java_opt"
 WorkingDirectory=/opt/nacos
 ExecStart=/opt/nacos/bin/startup.sh -m $mode
 ExecStop=/opt/nacos/bin/shutdown.sh
@@ -211,12 +214,48 @@ WantedBy=multi-user.target
 UNIT
 }
 
-boot() {
-    local n=$1 binds=(--bind-ro="$java8:$JAVA8" --bind-ro="$java17:$JAVA17")
-    # Debian's JDK links to its configuration in /etc.
-    for etc in /etc/java-*-openjdk; do
-        [ ! -d "$etc" ] || binds+=(--bind-ro="$etc")
+harden() {
+    local root=$dir/host$1/root
+    sed -i s/umask=0027/umask=0077/ "$root/etc/sudoers.d/operator" "$root/etc/pam.d/sshd"
+    echo 'Banner /etc/issue.net' >>"$root/etc/ssh/sshd_config"
+    sed -i '1i echo Authorized use only' "$root/home/operator/.bashrc"
+    mkdir "$dir/host$1/disk" "$root/var/log/nacos"
+    chown --reference="$root/opt/nacos" "$dir/host$1/disk" "$root/var/log/nacos"
+    ln -s ../../var/log/nacos "$root/opt/nacos/logs"
+    printf '%s\n' '[Unit]' Requires=nacos.service After=nacos.service '[Service]' 'ExecStart=/bin/sleep infinity' \
+        '[Install]' WantedBy=multi-user.target >"$root/etc/systemd/system/gateway.service"
+}
+
+reboot_hosts() {
+    . "$dir/boot-options"
+    for n in $HOSTS; do
+        printf 'DefaultEnvironment="JAVA_TOOL_OPTIONS=%s"\n' "${CATAMARAN_IT_JAVA_OPTIONS:-}" >>"$dir/host$n/root/etc/systemd/system.conf"
+        kill -RTMIN+4 "$(init_pid "$n")"
     done
+    for n in $HOSTS; do
+        wait_for 180 "host $n to shut down" eval "! own_pid \"\$dir/host$n/pid\""
+        remove_cgroups "$n"
+        boot "$n"
+    done
+}
+
+remove_cgroups() {
+    for hierarchy in $(hierarchies); do
+        [ ! -d "$hierarchy/$name-$1" ] || find "$hierarchy/$name-$1" -depth -type d -delete
+    done
+}
+
+boot() {
+    local n=$1 binds=(--bind-ro="$java8:$JAVA8")
+    if [ "$hardened" = yes ]; then
+        binds+=(--bind="$dir/host$n/disk:/opt/nacos/data" --tmpfs=/tmp:mode=1777,noexec)
+    else
+        binds+=(--bind-ro="$java17:$JAVA17")
+        # Debian's JDK links to its configuration in /etc.
+        for etc in /etc/java-*-openjdk; do
+            [ ! -d "$etc" ] || binds+=(--bind-ro="$etc")
+        done
+    fi
     (
         for hierarchy in $(hierarchies); do
             mkdir -p "$hierarchy/$name-$n"
@@ -245,7 +284,7 @@ start_nacos() {
     if [ "$start" = unit ]; then
         "${ssh[@]}" sudo systemctl enable --quiet --now nacos
     else
-        "${ssh[@]}" "cd /opt/nacos && sudo -u nacos JAVA_HOME=$JAVA8 JAVA_OPT=$java_opt" \
+        "${ssh[@]}" "cd /opt/nacos && sudo -u nacos JAVA_HOME=$JAVA8 JAVA_OPT='$java_opt'" \
             "bin/startup.sh -m $mode >/dev/null 2>&1"
     fi
 }
@@ -348,7 +387,7 @@ knows_peers() {
 
 up() {
     nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
-    mode=cluster storage=mysql earlier='' aged=no
+    mode=cluster storage=mysql earlier='' aged=no hardened=no
     for option in "$@"; do
         case $option in
         nacos=* | earlier=* | java8=* | java17=* | mysql=*)
@@ -356,7 +395,7 @@ up() {
             printf -v "${option%%=*}" %s "$(realpath "${option#*=}")"
             ;;
         logins=off | logins=file | logins=option | start=unit | start=script | timezone=?* | \
-            mode=cluster | mode=standalone | storage=mysql | storage=derby | aged=no | aged=yes)
+            mode=cluster | mode=standalone | storage=mysql | storage=derby | aged=no | aged=yes | hardened=no | hardened=yes)
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
         setting=?*=*) settings+=("${option#*=}") ;;
@@ -375,6 +414,8 @@ up() {
     fi
     [ "$mode" = cluster ] || HOSTS=1
     [ "$logins" != option ] || java_opt=-Dnacos.core.auth.enabled=true
+    # Nacos itself cannot load RocksDB from such a /tmp
+    [ "$hardened" = no ] || java_opt+=" -Djava.io.tmpdir=/var/tmp"
     [ ! -e "/run/netns/$name" ] && [ ! -e "$dir/host1" ] || fail "$dir is up; run 'down' first"
 
     mkdir -p "$dir/logs"
@@ -386,12 +427,15 @@ up() {
     for n in $HOSTS; do
         install_system "$n"
         install_nacos "$n" "${earlier:-$nacos}"
+        [ "$hardened" = no ] || harden "$n"
         boot "$n"
     done
+    declare -p java8 java17 hardened HOSTS >"$dir/boot-options"
     [ "$storage" = derby ] || start_mysql
     start_servers "${earlier:-$nacos}"
     [ -z "$earlier" ] || grow
     [ "$aged" = no ] || age
+    [ "$hardened/$start" != yes/unit ] || for n in $HOSTS; do on "$n" systemctl enable --quiet --now gateway; done
     [ "$storage" = mysql ] || run "$(dirname "$0")/../node/nacos-users.sh" "$NET.11:8848"
     echo "Nacos is up at port 8848 of the hosts $HOSTS; ssh -F $dir/ssh_config"
 }
@@ -411,13 +455,11 @@ down() {
         if mountpoint -q "$dir/host$n/root"; then
             mkdir -p "$dir/logs/host$n"
             (cd "$dir/host$n/root/opt" && find . -mindepth 2 -maxdepth 3 -name logs \
-                -exec cp -r --parents {} "$dir/logs/host$n" \;)
+                -exec cp -rH --parents {} "$dir/logs/host$n" \;)
             umount "$dir/host$n/root"
         fi
         rm -rf --one-file-system "$dir/host$n"
-        for hierarchy in $(hierarchies); do
-            [ ! -d "$hierarchy/$name-$n" ] || find "$hierarchy/$name-$n" -depth -type d -delete
-        done
+        remove_cgroups "$n"
         [ ! -e "/run/netns/$name-$n" ] || ip netns delete "$name-$n"
     done
     [ ! -e "/run/netns/$name-app" ] || ip netns delete "$name-app"
@@ -438,6 +480,7 @@ app) exec nsenter --net="/run/netns/$name-app" "$@" ;;
 on) on "$@" ;;
 net) exec nsenter --net="/run/netns/$name-$1" "${@:2}" ;;
 sql) sql "$@" nacos ;;
+reboot) reboot_hosts ;;
 down) down ;;
 *) usage ;;
 esac

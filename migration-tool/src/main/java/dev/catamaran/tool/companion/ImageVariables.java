@@ -1,11 +1,11 @@
 package dev.catamaran.tool.companion;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ public final class ImageVariables {
     private final NacosProperties old;
     private final CompanionSettings derived;
     private final boolean nacos3;
-private final boolean ignoresStoredSwitches;
+    private final boolean ignoresStoredSwitches;
     private final boolean standalone;
 
     public ImageVariables(ProcessSettings process) {
@@ -75,7 +75,10 @@ private final boolean ignoresStoredSwitches;
     /** For the image of this release. */
     public ImageVariables(ProcessSettings process, String release) {
         this.nacos3 = MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
-this.ignoresStoredSwitches = MemberVersion.parse(release).filter(NacosReleases::ignoresStoredSwitches).isPresent();
+        this.ignoresStoredSwitches =
+                MemberVersion.parse(release)
+                        .filter(NacosReleases::ignoresStoredSwitches)
+                        .isPresent();
         this.standalone = DatabaseSettings.of(process).standalone();
         this.process = process;
         this.old = process.properties();
@@ -101,7 +104,9 @@ this.ignoresStoredSwitches = MemberVersion.parse(release).filter(NacosReleases::
                 .forEach(key -> old.get(key).ifPresent(value -> settings.put(key, value)));
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
-if (ignoresStoredSwitches) { settings.put(SuccessorSettings.APPLY_STORED_SWITCHES, "true"); }
+        if (ignoresStoredSwitches) {
+            settings.put(SuccessorSettings.APPLY_STORED_SWITCHES, "true");
+        }
         SortedMap<String, String> variables = variables(settings);
         if (standalone) {
             variables.put("NACOS_SERVER_IP", SuccessorSettings.STANDALONE_IP);

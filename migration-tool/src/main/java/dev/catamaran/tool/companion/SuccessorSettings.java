@@ -1,6 +1,5 @@
 package dev.catamaran.tool.companion;
 
-import dev.catamaran.tool.release.NacosReleases;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,16 +8,20 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 
 /** Configures the Nacos that takes the place of a member, or of an earlier release. */
 public final class SuccessorSettings {
@@ -26,10 +29,13 @@ public final class SuccessorSettings {
     /** A standalone server's name for itself. Its raft would stop at any change of address. */
     public static final String STANDALONE_IP = "127.0.0.1";
 
-    /** Lets the driver's pause of the expiry checks reach a server of 2.2.0 to 2.4.0 while it starts. */
-static final String APPLY_STORED_SWITCHES = "nacos.naming.use-new-raft.first";
+    /**
+     * Lets the driver's pause of the expiry checks reach a server of 2.2.0 to 2.4.0 while it
+     * starts.
+     */
+    static final String APPLY_STORED_SWITCHES = "nacos.naming.use-new-raft.first";
 
-private SuccessorSettings() {}
+    private SuccessorSettings() {}
 
     /**
      * Rewrites the distribution's settings; its own stay beside them, ending in {@code .dist}. The
@@ -40,13 +46,30 @@ private SuccessorSettings() {}
     public static List<String> write(
             Path distribution, Path memberHome, Member address, Map<String, String> environment)
             throws IOException, Refusal {
+        return write(distribution, memberHome, address, environment, false);
+    }
+
+    /**
+     * The same, for either layout.
+     *
+     * @param inPlace whether the files will be copied into the home. The settings are then an edit
+     *     of the home's own
+     */
+    public static List<String> write(
+            Path distribution,
+            Path memberHome,
+            Member address,
+            Map<String, String> environment,
+            boolean inPlace)
+            throws IOException, Refusal {
         try {
             MemberHome old = MemberHome.read(memberHome, environment);
             return write(
                     Distribution.read(distribution, old.database().direct()),
                     old,
                     address,
-                    environment);
+                    environment,
+                    Optional.of(memberHome).filter(home -> inPlace));
         } catch (SchemaException e) {
             throw new Refusal(String.valueOf(e.getMessage()));
         } catch (NacosProperties.UnresolvedException e) {
@@ -55,7 +78,11 @@ private SuccessorSettings() {}
     }
 
     private static List<String> write(
-            Distribution nacos, MemberHome member, Member address, Map<String, String> environment)
+            Distribution nacos,
+            MemberHome member,
+            Member address,
+            Map<String, String> environment,
+            Optional<Path> inHome)
             throws IOException, Refusal {
         Path folder = nacos.folder();
         Path file = folder.resolve("conf/application.properties");
@@ -66,14 +93,24 @@ private SuccessorSettings() {}
                         DatabaseSettings.entries(Files.exists(original) ? original : file));
         List<String> notes = member.notes(derived, environment);
         settings.put("server.port", Integer.toString(address.port()));
-        settings.put("server.tomcat.basedir", folder.toString());
+        settings.put(
+                "server.tomcat.basedir",
+                inHome.map(
+                                home ->
+                                        member.database()
+                                                .properties()
+                                                .get("server.tomcat.basedir")
+                                                .orElse(home.toAbsolutePath().toString()))
+                        .orElse(folder.toString()));
         settings.put(
                 "nacos.inetutils.ip-address",
                 member.database().standalone() ? STANDALONE_IP : address.host());
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
-        if (NacosReleases.ignoresStoredSwitches(nacos.version())) { settings.put(APPLY_STORED_SWITCHES, "true"); }
-if (NacosReleases.isNacos3(nacos.version())) {
+        if (NacosReleases.ignoresStoredSwitches(nacos.version())) {
+            settings.put(APPLY_STORED_SWITCHES, "true");
+        }
+        if (NacosReleases.isNacos3(nacos.version())) {
             Nacos3Settings.convert(settings, derived.carried().properties());
         }
         Properties properties = new Properties();
@@ -83,7 +120,11 @@ if (NacosReleases.isNacos3(nacos.version())) {
         if (!Files.exists(original)) {
             DurableFiles.replace(original, Files.readAllBytes(file));
         }
-        PrivateFile.replace(file, text.toByteArray());
+        PrivateFile.replace(
+                file,
+                inHome.isPresent()
+                        ? edited(inHome.get(), member.database().properties(), derived, settings)
+                        : text.toByteArray());
 
         Path script = folder.resolve("bin/startup.sh");
         boolean takesMemory =
@@ -96,5 +137,35 @@ if (NacosReleases.isNacos3(nacos.version())) {
                                 takesMemory, process.map(old -> old.command().heapMb()).orElse(0));
         DurableFiles.replace(folder.resolve("conf/catamaran.env"), variables.getBytes(UTF_8));
         return notes;
+    }
+
+    /** A placeholder stays, unless a script of the earlier release is what sets its variable. */
+    private static byte[] edited(
+            Path home, NacosProperties old, CompanionSettings derived, Map<String, String> wanted)
+            throws IOException {
+        StringBuilder scripts = new StringBuilder();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(home.resolve("bin"), "startup*.sh")) {
+            for (Path script : files) {
+                scripts.append(Files.readString(script, ISO_8859_1));
+            }
+        }
+        Pattern variable = Pattern.compile("\\$\\{(\\w+)[:}]");
+        BinaryOperator<String> resolve =
+                (key, value) ->
+                        wanted.containsKey(key)
+                                        && !old.isOverridden(key)
+                                        && variable.matcher(value).find()
+                                        && variable.matcher(value)
+                                                .results()
+                                                .allMatch(
+                                                        name ->
+                                                                scripts.indexOf(name.group(1) + "=")
+                                                                        < 0)
+                                ? old.get(key).orElse("")
+                                : value;
+        return new PropertiesEditor(
+                        wanted, new ChangeReasons(derived.carried().fates())::of, resolve)
+                .edit(Files.readAllBytes(home.resolve("conf/application.properties")));
     }
 }

@@ -129,9 +129,11 @@ public final class NacosReleases {
     }
 
     /** Whether it applies stored switches only with {@code nacos.naming.use-new-raft.first}. */
-public static boolean ignoresStoredSwitches(MemberVersion release) { return between(release, "2.2.0", "2.4.1"); }
+    public static boolean ignoresStoredSwitches(MemberVersion release) {
+        return between(release, "2.2.0", "2.4.1");
+    }
 
-/** Whether its console asks for a login even while logins are off. */
+    /** Whether its console asks for a login even while logins are off. */
     public static boolean alwaysShowsLoginPage(MemberVersion release) {
         return !since(release, "2.2.2");
     }

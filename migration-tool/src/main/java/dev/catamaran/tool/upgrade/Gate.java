@@ -97,7 +97,8 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
     }
 
     /** Gives the nodes 20 s from the time since which they are ready, and at least 10 s. */
-void requireFingerprint(long readySinceMs) throws IOException, StepFailedException, InterruptedException {
+    void requireFingerprint(long readySinceMs)
+            throws IOException, StepFailedException, InterruptedException {
         Fingerprint before = job.store().fingerprint();
         // a member that deviates may be the reason for a rollback
         if (before.probes().isEmpty() || job.progress().rollback()) {
@@ -110,7 +111,10 @@ void requireFingerprint(long readySinceMs) throws IOException, StepFailedExcepti
         // clients are affected meanwhile, so this does not wait as long as the other checks
         observer.await(
                 "every node to behave as before the upgrade",
-                Duration.ofMillis(Math.max(10_000, readySinceMs + 20_000 - observer.ticker().nowMs())), () -> { List<String> deviations = new ArrayList<>();
+                Duration.ofMillis(
+                        Math.max(10_000, readySinceMs + 20_000 - observer.ticker().nowMs())),
+                () -> {
+                    List<String> deviations = new ArrayList<>();
                     for (String address : observer.file().addresses()) {
                         Fingerprint now = fingerprint(address);
                         deviations.addAll(before.deviations(address, now, ignored));

@@ -181,7 +181,8 @@ class SettingsReportTest {
                 .containsEntry("server.tomcat.threads.max", "9")
                 .containsEntry("server.tomcat.accesslog.enabled", "false")
                 .containsEntry("management.endpoints.web.exposure.include", "*")
-                .containsEntry("maxContent", "5").containsEntry("nacos.naming.use-new-raft.first", "true")
+                .containsEntry("maxContent", "5")
+                .containsEntry("nacos.naming.use-new-raft.first", "true")
                 .containsEntry("nacos.core.member.lookup.type", "address-server")
                 .containsEntry("nacos.core.param.check.enabled", "false");
         assertThat(nacos.resolve("conf/catamaran.env"))

@@ -54,6 +54,11 @@ final class Hosts implements AutoCloseable {
         execute(new ProcessBuilder(script("up", options)));
     }
 
+    /** Shuts all hosts down, and returns when they begin to boot. */
+    void reboot() throws IOException {
+        execute(new ProcessBuilder(script("reboot", List.of())));
+    }
+
     Path sshConfig() {
         return folder.resolve("ssh_config");
     }
@@ -92,9 +97,11 @@ final class Hosts implements AutoCloseable {
     }
 
     /** Runs statements in Nacos's database. */
-void sql(String statements) throws IOException { execute(new ProcessBuilder(script("sql", List.of("-e", statements)))); }
+    void sql(String statements) throws IOException {
+        execute(new ProcessBuilder(script("sql", List.of("-e", statements))));
+    }
 
-/** Changes the firewall of a host. */
+    /** Changes the firewall of a host. */
     void nft(int host, String commands) throws IOException {
         execute(new ProcessBuilder(script("net", List.of("" + host, "nft", commands))));
     }

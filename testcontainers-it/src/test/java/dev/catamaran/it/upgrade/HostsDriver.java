@@ -36,6 +36,7 @@ final class HostsDriver {
     private final Consumer<String> notes;
     private String settle = System.getProperty("catamaran.it.settle", "");
     private int commands;
+    private boolean inPlace;
 
     HostsDriver(
             Function<List<String>, ProcessBuilder> asOperator,
@@ -73,6 +74,13 @@ final class HostsDriver {
         settle = "";
     }
 
+    /**
+     * Makes {@link #init} keep the layout of a new file. Otherwise it gets that of released files.
+     */
+    void keepLayout() {
+        inPlace = true;
+    }
+
     /** Writes the file with {@code upgrade init}, and shortens its soak. */
     void init(String... options) throws IOException {
         expect(
@@ -81,6 +89,13 @@ final class HostsDriver {
                         .toArray(String[]::new));
         if (Files.readString(folder.resolve(FILE)).contains("\nsoak:")) {
             set("soak", SOAK);
+        }
+        if (inPlace) {
+            assertThat(folder.resolve(FILE)).content().contains("\nlayout: in-place");
+        } else {
+            Files.writeString(
+                    folder.resolve(FILE),
+                    Files.readString(folder.resolve(FILE)).replaceFirst("\nlayout: .*", ""));
         }
         if (!settle.isEmpty()) {
             set("settle", settle);

@@ -135,11 +135,12 @@ class HostsUpgradeIT {
     void plantedFaultsAreNamedOrUndone() throws IOException {
         HostsRun.play(
                 "faults",
-                stock("1.4.1", OLD_FORM_SIZE, "logins=file"),
+                stock("1.4.1", OLD_FORM_SIZE, "logins=file", "hardened=yes"),
                 run -> {
+                    SameInstallation installation = new SameInstallation(run, Hosts.NUMBERS);
                     init(run);
                     checkNamesABlockedPort(run);
-gateNamesLostContent(run);
+                    gateNamesLostContent(run);
                     for (PlantedFault fault : PlantedFault.values()) {
                         isUndone(run, fault);
                     }
@@ -149,6 +150,7 @@ gateNamesLostContent(run);
                     assertEndsOnNacos2(run);
                     run.assertNothingLost();
                     run.softly.assertThat(run.figures().failed(Kind.PROBE)).as("probes").isEmpty();
+                    installation.assertAfterCleanupAndReboot("2.5.1");
                 });
     }
 
@@ -171,31 +173,48 @@ gateNamesLostContent(run);
     }
 
     private static void gateNamesLostContent(HostsRun run) throws IOException {
- String rows = """
-  INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create, gmt_modified) VALUES (1, 'shop', 'Shop', 0, 0);
-  INSERT INTO config_info (data_id, group_id, tenant_id, content, md5) VALUES ('quiet', 'G', 'shop', 'a', MD5('a'));
-  INSERT INTO users VALUES ('auditor', 'none', TRUE);
-  """;
- run.hosts.sql(rows + "INSERT INTO config_info_beta (data_id, group_id, tenant_id, content, md5, beta_ips) VALUES ('quiet', 'G', 'shop', 'b', MD5('b'), '127.0.0.9')");
- run.driver.expect(0, "upgrade", FILE, "--until", "backup");
- run.note("fault: a config, a user and a namespace are lost");
- run.hosts.sql("DELETE FROM tenant_info; DELETE FROM config_info WHERE tenant_id = 'shop'; DELETE FROM users WHERE username = 'auditor'");
- run.softly.assertThat(run.driver.expect(1, "upgrade", FILE, "--until", "schema").text())
-   .contains("config shop/G/quiet is missing", "user auditor is missing", "namespace shop is missing").doesNotContain("application.yaml");
- run.hosts.sql(rows);
-}
+        String rows =
+                """
+                INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create, gmt_modified) VALUES (1, 'shop', 'Shop', 0, 0);
+                INSERT INTO config_info (data_id, group_id, tenant_id, content, md5) VALUES ('quiet', 'G', 'shop', 'a', MD5('a'));
+                INSERT INTO users VALUES ('auditor', 'none', TRUE);
+                """;
+        run.hosts.sql(
+                rows
+                        + "INSERT INTO config_info_beta (data_id, group_id, tenant_id, content,"
+                        + " md5, beta_ips) VALUES ('quiet', 'G', 'shop', 'b', MD5('b'),"
+                        + " '127.0.0.9')");
+        run.driver.expect(0, "upgrade", FILE, "--until", "backup");
+        run.note("fault: a config, a user and a namespace are lost");
+        run.hosts.sql(
+                "DELETE FROM tenant_info; DELETE FROM config_info WHERE tenant_id = 'shop'; DELETE"
+                        + " FROM users WHERE username = 'auditor'");
+        run.softly
+                .assertThat(run.driver.expect(1, "upgrade", FILE, "--until", "schema").text())
+                .contains(
+                        "config shop/G/quiet is missing",
+                        "user auditor is missing",
+                        "namespace shop is missing")
+                .doesNotContain("application.yaml");
+        run.hosts.sql(rows);
+    }
 
-/** The member's unit ends the operator's ssh sessions while the driver stops it. */
-private static void finishDespiteADroppedConnection(HostsRun run) throws IOException {
- run.hosts.on(2, """
-  mkdir -p /etc/systemd/system/catamaran.service.d
-  printf '[Service]\\nExecStopPost=+pkill -KILL -u operator sshd\\n' >/etc/systemd/system/catamaran.service.d/drop.conf
-  systemctl daemon-reload
-  """);
- run.softly.assertThat(run.driver.expect(0, "upgrade", FILE, "--yes", "--json").text()).contains("the ssh connection failed; trying again", "1 beta, 1 namespace, 3 users");
-}
+    /** The member's unit ends the operator's ssh sessions while the driver stops it. */
+    private static void finishDespiteADroppedConnection(HostsRun run) throws IOException {
+        run.hosts.on(
+                2,
+                """
+                mkdir -p /run/systemd/system/nacos.service.d
+                printf '[Service]\\nExecStopPost=-+pkill -KILL -u operator sshd\\n' >/run/systemd/system/nacos.service.d/drop.conf
+                systemctl daemon-reload
+                """);
+        run.softly
+                .assertThat(run.driver.expect(0, "upgrade", FILE, "--yes", "--json").text())
+                .contains(
+                        "the ssh connection failed; trying again", "1 beta, 1 namespace, 3 users");
+    }
 
-private static void isUndone(HostsRun run, PlantedFault fault) throws IOException {
+    private static void isUndone(HostsRun run, PlantedFault fault) throws IOException {
         run.note("fault: " + fault);
         fault.plant(run.hosts);
         run.expectUndo(

@@ -5,16 +5,18 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /**
- * A fault in a drop-in of a unit that the driver writes later, where {@code upgrade check} cannot
- * see it. It is planted on every host, because the driver chooses the order of the nodes.
+ * A fault in a drop-in of the operator's unit, which strikes when that unit starts a certain
+ * server. It is planted on every host, because the driver chooses the order of the nodes.
  */
 enum PlantedFault {
-    WRONG_TOKEN_SECRET("catamaran", "(?i)token|login|\\b403\\b"),
-    MEMBER_ENDS("catamaran", "(?i)\\b(ended|exited)\\b"),
-    WRONG_DATABASE_PASSWORD("nacos2", "(?i)access denied|no datasource|database password");
+    WRONG_TOKEN_SECRET("Catamaran member", "(?i)token|login|\\b403\\b"),
+    MEMBER_ENDS("Catamaran member", "(?i)\\b(ended|exited)\\b"),
+    WRONG_DATABASE_PASSWORD("catamaran.env", "(?i)access denied|no datasource|database password");
 
     private static final String SETTINGS = "/opt/nacos-upgrade/settings.json";
-    private static final String PROPERTIES = "/opt/nacos-2/conf/application.properties";
+    private static final String PROPERTIES = "/opt/nacos/conf/application.properties";
+
+    private static final String DROP_IN = "/run/systemd/system/nacos.service.d";
 
     /** Each line is a time at which the fault took effect. */
     private static final String TIMES = "/run/fault-times";
@@ -22,10 +24,11 @@ enum PlantedFault {
     /** What the driver must say about it. */
     final Pattern cause;
 
-    private final String dropIn;
+    /** Words that only this server's start script has. */
+    private final String marker;
 
-    PlantedFault(String unit, String cause) {
-        this.dropIn = "/etc/systemd/system/" + unit + ".service.d";
+    PlantedFault(String marker, String cause) {
+        this.marker = marker;
         this.cause = Pattern.compile(cause);
     }
 
@@ -36,12 +39,15 @@ enum PlantedFault {
                     case WRONG_TOKEN_SECRET ->
                             "sed -i s/SecretKey0/MistakeKy0/g %1$s; grep -q MistakeKy0 %1$s; %2$s"
                                     .formatted(SETTINGS, stamp);
-                    case MEMBER_ENDS -> "true";
+                    case MEMBER_ENDS ->
+                            "systemd-run sh -c 'sleep 20; pkill -f"
+                                    + " [C]atamaranServer.--home./opt/nacos.--address'";
                     case WRONG_DATABASE_PASSWORD ->
                             "sed -Ei 's/^(db.password[.0]*=)(wrong-)?/\\1wrong-/' " + PROPERTIES;
                 };
         String afterStop = this == WRONG_TOKEN_SECRET ? "true" : stamp;
-        String limit = this == MEMBER_ENDS ? "RuntimeMaxSec=20\nRestart=no" : "";
+        String limit = this == MEMBER_ENDS ? "Restart=no" : "";
+        String guard = "grep -q '%s' /opt/nacos/bin/startup.sh || exit 0\n".formatted(marker);
         String script =
                 """
                 mkdir -p %1$s
@@ -61,7 +67,10 @@ enum PlantedFault {
                 systemctl daemon-reload
                 """;
         for (int host : Hosts.NUMBERS) {
-            hosts.on(host, script.formatted(dropIn, beforeStart, afterStop, limit, TIMES));
+            hosts.on(
+                    host,
+                    script.formatted(
+                            DROP_IN, guard + beforeStart, guard + afterStop, limit, TIMES));
         }
     }
 
@@ -95,7 +104,7 @@ enum PlantedFault {
                 [ ! -f %3$s ] || sed -i s/=wrong-/=/ %3$s
                 """;
         for (int host : Hosts.NUMBERS) {
-            hosts.on(host, script.formatted(dropIn, SETTINGS, PROPERTIES));
+            hosts.on(host, script.formatted(DROP_IN, SETTINGS, PROPERTIES));
         }
     }
 }

@@ -39,13 +39,13 @@ class RollingUpgradeIT {
     @Test
     @Upgrades(value = "rolling, 2.0.3 to 2.5", on = UpgradePlatform.HOSTS)
     void from203Aged() throws IOException {
-        HostsRun.play("roll-2.0.3", aged("2.0.3"), RollingUpgradeIT::rollAged);
+        HostsRun.play("roll-2.0.3", hardened("2.0.3"), RollingUpgradeIT::rollAged);
     }
 
     @Test
     @Upgrades(value = "rolling, 2.2.3 to 2.5", on = UpgradePlatform.HOSTS)
     void from223Aged() throws IOException {
-        HostsRun.play("roll-2.2.3", aged("2.2.3"), RollingUpgradeIT::rollAged);
+        HostsRun.play("roll-2.2.3", hardened("2.2.3"), RollingUpgradeIT::rollAged);
     }
 
     @Test
@@ -144,26 +144,32 @@ class RollingUpgradeIT {
         return stock(version, FORM_SIZE, "logins=file", "aged=yes");
     }
 
+    private static HostsRun.Setup hardened(String version) {
+        return stock(version, FORM_SIZE, "logins=file", "aged=yes", "hardened=yes");
+    }
+
     private static void rollAged(HostsRun run) throws IOException {
+        SameInstallation installation = new SameInstallation(run, Hosts.NUMBERS);
         run.prepareRoll();
         run.driver.keepDefaultSettle();
         init(run, TARGET);
-        run.softly
-                .assertThat(run.driver.expect(0, "upgrade", "check", FILE).text())
-                .as("the clients")
-                .contains("Nacos-Java-Client 2.5.2 over gRPC", "Nacos-Java-Client 1.4.7 over HTTP");
         long from = System.currentTimeMillis();
         Tool ended = run.driver.expect(0, "upgrade", FILE, "--yes");
+        run.softly
+                .assertThat(ended.text())
+                .as("the clients")
+                .contains("Nacos-Java-Client 2.5.2 over gRPC", "Nacos-Java-Client 1.4.7 over HTTP");
         noteRestarts(run, from);
         run.finish(ended);
         auditAftermath(run, from);
         run.assertRelease(TARGET);
         run.judgeRoll("with five more minutes", from);
-        assertOneRestartEach(run, from);
+        assertOneRestartEach(run, from, "nacos");
         run.softly
                 .assertThat(run.figures().since(from).failedCalls().size())
                 .as("failed SDK calls")
                 .isLessThanOrEqualTo(FAILED_CALLS);
+        installation.assertAfterCleanupAndReboot(TARGET);
     }
 
     private static void auditAftermath(HostsRun run, long from) throws IOException {
@@ -185,12 +191,13 @@ class RollingUpgradeIT {
         Witness.figure("cluster " + run.folder.getFileName(), "restarts", figures);
     }
 
-    private static void assertOneRestartEach(HostsRun run, long from) throws IOException {
+    private static void assertOneRestartEach(HostsRun run, long from, String unit)
+            throws IOException {
         run.softly
                 .assertThat(new NacosUnits(run.hosts).startsSince(from))
                 .as("restarts")
                 .isEqualTo(3);
-        assertEnabledUnits(run, "nacos-" + TARGET);
+        assertEnabledUnits(run, unit);
     }
 
     private static void assertEnabledUnits(HostsRun run, String unit) throws IOException {
@@ -252,7 +259,7 @@ class RollingUpgradeIT {
         }
         run.assertRelease(TARGET);
         run.judgeRoll("the restart", from);
-        assertOneRestartEach(run, from);
+        assertOneRestartEach(run, from, "nacos-" + TARGET);
     }
 
     /** The first new server starts, and then ends. No check can see the fault. */

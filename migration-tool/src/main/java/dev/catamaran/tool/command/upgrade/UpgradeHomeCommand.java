@@ -3,6 +3,7 @@ package dev.catamaran.tool.command.upgrade;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Spec;
             "back-from-nacos2  gives the data of a stopped Nacos 2.x back",
             "rebuild-logs      copies the raft logs into new databases, for a later RocksDB",
             "for-release       configures a later Nacos and gives it a copy of the data",
+            "edit-settings     gives a later Nacos an edited copy of the home's settings",
             "set-aside         keeps a container's data, and leaves a copy in its place",
             "put-back          returns the data that set-aside has kept",
             "return-derby      gives the old data the Derby database of the later release",
@@ -65,6 +67,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                     "back-from-nacos2",
                     "rebuild-logs",
                     "for-release",
+                    "edit-settings",
                     "set-aside",
                     "put-back",
                     "return-derby",
@@ -96,16 +99,17 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             names = "--nacos",
             paramLabel = "DIR",
             description =
-                    "With for-nacos2, back-from-nacos2, for-release and return-derby: the unpacked"
-                            + " Nacos.")
+                    "With for-nacos2, back-from-nacos2, for-release, edit-settings and"
+                            + " return-derby: the unpacked Nacos.")
     private @Nullable Path nacos;
 
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
             description =
-                    "With for-nacos2 and for-release: this node's address in the member list. With"
-                        + " set-aside: that of a standalone server, whose data is then converted.")
+                    "With for-nacos2, for-release and edit-settings: this node's address in the"
+                        + " member list. With set-aside: that of a standalone server, whose data is"
+                        + " then converted.")
     private String address = "";
 
     @Option(
@@ -147,6 +151,19 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             }
             return StoppedHome.at(home)
                     .forNacos2(nacos, Member.parse(address).orElseThrow(), System.getenv());
+        }
+        if (action.equals("edit-settings")) {
+            if (nacos == null || Member.parse(address).isEmpty()) {
+                throw wrong("edit-settings needs --nacos DIR and --address HOST:PORT");
+            }
+            return String.join(
+                    "\n",
+                    SuccessorSettings.write(
+                            nacos,
+                            home,
+                            Member.parse(address).orElseThrow(),
+                            System.getenv(),
+                            true));
         }
         if (action.equals("for-release")) {
             if (nacos == null || Member.parse(address).isEmpty()) {

@@ -174,7 +174,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         };
     }
 
-    private void print(Object answer, List<String> lines) {
+    void print(Object answer, List<String> lines) {
         PrintWriter out = verb.commandLine().getOut();
         if (json) {
             out.println(JsonMapper.shared().writeValueAsString(answer));

@@ -245,7 +245,7 @@ final class UpgradeRun {
 
     // from Java 22 on there may be a console without a terminal, whose input then simply ends
     @SuppressWarnings("SystemConsoleNull")
-    private static boolean typesYes(String warning) {
+    static boolean typesYes(String warning) {
         Console console = System.console();
         if (console == null) {
             return false;

@@ -9,9 +9,14 @@ import java.util.Optional;
  *
  * @param nacos2Archive the distribution to upgrade to, on the driver's machine
  * @param sshConfig a file for {@code ssh -F}
+ * @param inPlace whether the target takes the old home and unit, or gets its own
  */
-public record Hosts(String nacos2Archive, Optional<String> sshConfig, List<Host> machines)
+public record Hosts(
+        String nacos2Archive, Optional<String> sshConfig, List<Host> machines, boolean inPlace)
         implements Deployment {
+
+    public static final String IN_PLACE = "in-place";
+    public static final String SEPARATE = "separate";
 
     /** Stands for an absent unit. */
     public static final String NONE = "none";

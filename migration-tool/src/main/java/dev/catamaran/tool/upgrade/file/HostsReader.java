@@ -32,10 +32,17 @@ final class HostsReader {
             throw root.wrong("the key nacos2 is missing. Name the archive of Nacos 2.x.");
         }
         YamlValue config = keys.get("ssh-config");
+        YamlValue layout = keys.get("layout");
+        if (layout != null && !List.of(Hosts.IN_PLACE, Hosts.SEPARATE).contains(layout.text())) {
+            throw layout.wrong(
+                    "'%s' is no layout. Write in-place or separate."
+                            .formatted(SavedText.visible(layout.text())));
+        }
         return new Hosts(
                 archive.text(),
                 config == null ? Optional.empty() : Optional.of(config.text()),
-                List.copyOf(hosts));
+                List.copyOf(hosts),
+                layout != null && layout.text().equals(Hosts.IN_PLACE));
     }
 
     private static Host host(YamlValue item, String address) throws InvalidFileException {

@@ -47,6 +47,7 @@ public final class UpgradeFileReader {
                     "hooks",
                     "nacos2",
                     "ssh-config",
+                    "layout",
                     "compose",
                     "kubernetes");
 
@@ -58,6 +59,8 @@ public final class UpgradeFileReader {
                     "nacos2",
                     "hosts",
                     "ssh-config",
+                    "hosts",
+                    "layout",
                     "hosts",
                     "compose",
                     "compose",

@@ -229,6 +229,12 @@ final class HostFindings {
                         "give that user the folder");
             }
         }
+        if (!facts.text("in-place-obstacle").isEmpty()) {
+            add(
+                    "layout",
+                    facts.text("in-place-obstacle"),
+                    "repair that, or write layout: separate");
+        }
         if (!facts.text("foreign-unit").isEmpty()) {
             add(
                     "unit-exists",

@@ -1,8 +1,10 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -45,6 +47,10 @@ public record HostsInit(
         Optional<String> target = Nacos2Archive.release(nacos2Archive, way == Way.STAGED, findings);
         via.forEach(archive -> Nacos2Archive.release(archive, false, findings));
         StringBuilder nodes = new StringBuilder();
+        String layout =
+                "# The target takes the old home and unit. With separate, it gets its own.\n"
+                        + "layout: "
+                        + Hosts.IN_PLACE;
         for (Member member : members) {
             String address = member.toString();
             String destination = login + "@" + member.host().replaceAll("[\\[\\]]", "");
@@ -63,6 +69,14 @@ public record HostsInit(
                                         + " it"));
             } else {
                 HostFindings.unmanaged(address, facts).ifPresent(findings::add);
+                if (!facts.text("in-place-obstacle").isEmpty()) {
+                    layout =
+                            "# The target gets its own home and unit, and not the old ones, because at %s\n# %s.\nlayout: %s"
+                                    .formatted(
+                                            address,
+                                            SavedText.visible(facts.text("in-place-obstacle")),
+                                            Hosts.SEPARATE);
+                }
                 nodes.append(
                         node(
                                 address,
@@ -84,6 +98,7 @@ public record HostsInit(
                                                                 .normalize()
                                                                 .toString())
                                         .toList())
+                        .replace("@LAYOUT@", layout)
                         .replace("@COMPANION@", Example.companion(members))
                         .replace("@CONTEXT@", contextPath.isEmpty() ? "/" : contextPath)
                         .replace("@NODES@\n", nodes)

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.release.NacosReleases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
@@ -95,8 +95,21 @@ public final class HostsPlatform implements Platform {
     public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
         // such a server would expire live instances while it starts, although the checks are paused
-boolean ignoresPause = file.way() != Way.SINGLE && MemberVersion.parse(step.from()).filter(NacosReleases::ignoresStoredSwitches).isPresent();
-Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to(), ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : ""));
+        boolean ignoresPause =
+                file.way() != Way.SINGLE
+                        && MemberVersion.parse(step.from())
+                                .filter(NacosReleases::ignoresStoredSwitches)
+                                .isPresent();
+        Ssh.Call call =
+                at(address)
+                        .call(
+                                List.of(
+                                        name.key(),
+                                        step.from(),
+                                        step.to(),
+                                        ignoresPause
+                                                ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true"
+                                                : ""));
         // on standard input, because arguments and files would show the password
         CommandProcess.Input login =
                 name == CommandName.PROVE_NACOS2 && !admin.isNone()
@@ -183,6 +196,15 @@ Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to(), ign
         left.add(
                 "On the nodes, %s holds Catamaran, the saved settings with their secrets, and in backup/ a copy of the home; the first node also has the database's dump there."
                         .formatted(each(Hosts.Host::dir)));
+        left.add(
+                "Once the job has ended, catamaran upgrade cleanup FILE lists and removes what it"
+                        + " has left on the nodes.");
+        if (hosts.inPlace()) {
+            left.add(
+                    "Each server runs in %s, and is started as before. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'."
+                            .formatted(each(Hosts.Host::home), each(Hosts.Host::dir)));
+            return left;
+        }
         if (file.way() != Way.STAGED) {
             left.add(
                     "The target is unpacked in %s, for the Java in %s. The old release stays in %s, with its data as of its stop."

@@ -35,6 +35,7 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
         variables.put("nacos2", host.nacos2());
         variables.put("heap", Integer.toString(host.heapMb()));
         variables.put("mode", file.way() == Way.SINGLE ? "standalone" : "cluster");
+        variables.put("layout", hosts.inPlace() ? Hosts.IN_PLACE : Hosts.SEPARATE);
         variables.put("suffix", sharesHost ? "-" + port : "");
         return ssh.call(host.ssh(), variables, action);
     }

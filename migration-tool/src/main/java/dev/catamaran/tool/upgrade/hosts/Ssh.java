@@ -58,7 +58,7 @@ record Ssh(Optional<Path> config) {
                 action.stream()
                         .map(Bash::quoted)
                         .collect(Collectors.joining(" ", "set -- ", "\n")));
-        byte[] script = (text + resource("node.sh")).getBytes(UTF_8);
+        byte[] script = (text + scripts()).getBytes(UTF_8);
         // dd reads no byte beyond the script
         return new Call(
                 command(
@@ -89,6 +89,14 @@ record Ssh(Optional<Path> config) {
                 ticker.pause(Duration.ofSeconds(attempt));
             }
         }
+    }
+
+    /** The functions of all actions, and the call of the one that the arguments name. */
+    static String scripts() {
+        return resource("node.sh")
+                + resource("in-place.sh")
+                + resource("cleanup.sh")
+                + "main \"$@\"\n";
     }
 
     Bash shell(String destination) {

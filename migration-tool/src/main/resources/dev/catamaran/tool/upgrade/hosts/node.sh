@@ -4,6 +4,7 @@
 #
 #   address port companion   this node, and the companion if there is one
 #   home user unit           the old Nacos, called nacos1 below; the unit is "none" for a bare startup.sh
+#   layout                   in-place, for which in-place.sh replaces some actions, or separate
 #   mode                     cluster or standalone
 #   java dir nacos2 heap     as in the upgrade file
 #   suffix                   tells the units of several nodes on one host apart
@@ -19,6 +20,8 @@ MARK='# Written by catamaran upgrade.'
 UNITS=${system_root:-}/etc/systemd/system
 
 fail() { echo "$*" >&2; exit 1; }
+
+is_in_place() { [ "${layout:-}" = in-place ]; }
 
 as_root() {
     if [ "$EUID" = 0 ]; then "$@"; else sudo -n "$@"; fi
@@ -202,6 +205,7 @@ discover() {
             echo "user-home=$(getent passwd "$user" | cut -d: -f6)"
             home=$(tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n 's/^-Dnacos\.home=//p' | tail -n 1)
             if as_user test -w "${home%/*}/" || as_root true 2>/dev/null; then echo beside-home=1; fi
+            echo "in-place-obstacle=$(in_place_obstacle "$pid")"
             break
         fi
     done
@@ -243,17 +247,22 @@ boot() {
 
 # facts RELEASE...
 facts() {
-    local pid name refusal
+    local pid name refusal relations=(-p BoundBy)
     for name in tar gzip setsid awk; do command -v "$name" >/dev/null || echo "missing=$name"; done
     refusal=$(as_user true 2>&1) || { echo "as-user=0"; echo "sudo=$refusal"; return; }
     if refusal=$(as_root true 2>&1); then echo root=1; else echo "sudo=$refusal"; fi
-    echo "starters=$(starters | sort -u | paste -sd' ')"
+    # in place, all of these start the right server, and only a bound unit stops with Nacos
+    if ! is_in_place; then
+        echo "starters=$(starters | sort -u | paste -sd' ')"
+        relations+=(-p RequiredBy -p WantedBy)
+    fi
     if [ "$unit" != none ]; then
-        echo "dependents=$(systemctl show -p RequiredBy -p BoundBy -p ConsistsOf -p WantedBy "$unit" |
+        echo "dependents=$(systemctl show "${relations[@]}" "$unit" |
             grep -oE '[^= ]+\.service' | sort -u | paste -sd' ')"
     fi
     for pid in $(pids_of nacos1); do
         describe_process "$pid"
+        if is_in_place; then echo "in-place-obstacle=$(in_place_obstacle "$pid")"; fi
         # ls fails for each descriptor that closes meanwhile
         case $(as_user ls -l "/proc/$pid/fd" 2>/dev/null || true) in
         *derby-data/* | */dbex.lck*) echo derby-open=1 ;;
@@ -338,7 +347,7 @@ backup_running() {
     settings --json >/dev/null
     as_user mkdir -p "$dir/backup"
     # tar ends with 1 when a file changed while it was read, which a running server's do
-    as_user tar -chf "$file" -C "$home" --exclude=data/config-data --exclude=data/tenant-config-data \
+    as_user tar -chf "$file" -C "$home" --exclude=data/catamaran-releases --exclude=data/config-data --exclude=data/tenant-config-data \
         conf data || [ $? = 1 ]
 }
 
@@ -426,6 +435,12 @@ stop() {
     end_processes "$(pids_of "$1")"
 }
 
+# Units that require this one keep running.
+stop_unit() {
+    as_root systemctl stop --job-mode=ignore-dependencies "$1"
+    as_root systemctl reset-failed "$1" 2>/dev/null || true
+}
+
 # stop_nacos SERVER UNIT. Nacos closes its port and its raft at once, and then waits half a minute for
 # idle thread pools. That would be most of a gap, so it gets two seconds after the port has closed.
 stop_nacos() {
@@ -440,17 +455,14 @@ stop_nacos() {
             [ "$1" != nacos1 ] || as_user touch "$dir/nacos1/was-enabled"
             disable "$own"
         fi
-        as_root systemctl stop --no-block "$own"
+        as_root systemctl stop --job-mode=ignore-dependencies --no-block "$own"
     fi
     for pid in $pids; do
         while is_running "$pid" && [ -n "$(sockets 0A)" ] && ((SECONDS < deadline)); do sleep 0.1; done
         for _ in {1..20}; do ! is_running "$pid" || sleep 0.1; done
         ! is_running "$pid" || as_user kill -KILL "$pid" || true
     done
-    if [ -n "$own" ]; then
-        as_root systemctl stop "$own"
-        as_root systemctl reset-failed "$own" 2>/dev/null || true
-    fi
+    [ -z "$own" ] || stop_unit "$own"
     end_processes "$pids"
 }
 
@@ -536,24 +548,29 @@ stop_same() {
 }
 
 start_same() {
-    local pid
     choose_restarted
     start_saved restarted
-    # startup.sh may return before its child has become Java
-    for _ in {1..25}; do pid=$(pids_of restarted); [ -z "$pid" ] || break; sleep 0.2; done
-    echo "${pid:-0}" | as_user tee "$dir/restarted.pid" >/dev/null
+    save_pid restarted restarted
+}
+
+# save_pid NAME SERVER, for log_if_ended. A start script may return before its child has become Java.
+save_pid() {
+    local pid
+    for _ in {1..50}; do pid=$(pids_of "$2" | sed -n 1p); [ -z "$pid" ] || break; sleep 0.2; done
+    echo "${pid:-0}" | as_user tee "$dir/$1.pid" >/dev/null
 }
 
 server_log() {
     local nacos own=$1$suffix
     nacos=$(home_of "$1")
     if [ "$1" = restarted ]; then choose_restarted && nacos=$home own=$unit; fi
+    if is_in_place && [ "$1" != catamaran-companion ]; then nacos=$home own=$unit; fi
     {
         if [[ $1 != catamaran* ]]; then
             as_user tail -qn 400 "$nacos"/logs/{nacos.log,start.out,startup.log} |
                 grep -E '^Caused by|ERROR' | awk '!seen[$0]++' | tail -n 8 || true
         fi
-        if [ "$unit" = none ]; then
+        if [ "$unit" = none ] || { is_in_place && [ "$1" = catamaran ]; }; then
             as_user tail -n 12 "$dir/logs/$1.out"
         else
             as_root journalctl --no-pager -o cat -n 12 -u "$own"
@@ -568,75 +585,88 @@ log_if_ended() {
     is_running "$pid" || { echo ended; server_log "$1"; }
 }
 
-action=$1
-shift
-case $action in
-discover | facts | ports | log-if-ended | boot) ;;
-*) await_earlier_action ;;
-esac
-# A server that an action starts must not inherit the lock.
-(exec 9<&-; case $action in
-discover) discover ;;
-boot) boot ;;
-facts) facts "$@" ;;
-settings) settings "$@" ;;
-schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json "$@" ;;
-ports) catamaran upgrade ports --json "$@" ;;
-log-if-ended) log_if_ended "$1" ;;
-install-catamaran) unpack "$dir/catamaran" "$1" ;;
-install-java) unpack "$java" "$1" ;;
-install-nacos2) unpack "$nacos2" "$1" -z --strip-components=1 ;;
-install-nacos-*) unpack "$dir/${action#install-}" "$1" -z --strip-components=1 ;;
+act() {
+    local action=$1
+    shift
+    case $action in
+    discover) discover ;;
+    boot) boot ;;
+    leftovers) leftovers ;;
+    remove-leftovers) remove_leftovers "$@" ;;
+    facts) facts "$@" ;;
+    settings) settings "$@" ;;
+    schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json "$@" ;;
+    ports) catamaran upgrade ports --json "$@" ;;
+    log-if-ended) log_if_ended "$1" ;;
+    install-catamaran) unpack "$dir/catamaran" "$1" ;;
+    install-java) unpack "$java" "$1" ;;
+    install-nacos2) unpack "$nacos2" "$1" -z --strip-components=1 ;;
+    install-nacos-*) unpack "$dir/${action#install-}" "$1" -z --strip-components=1 ;;
 
-check-node) catamaran --version ;;
-backup-database)
-    as_user mkdir -p "$dir/backup"
-    catamaran schema dump --home "$home" --out "$dir/backup/database-$(date -u +%Y%m%dT%H%M%SZ).sql"
-    ;;
-schema)
-    case ${2:-} in 3.*) set -- --sync-copies ;; *) set -- ;; esac
-    catamaran schema apply --home "$home" --to "$(schema_version)" --journal "$dir/journal" "$@"
-    ;;
-start-companion)
-    start catamaran-companion simple "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" \
-        --home "$home" --address "$companion" --companion-home "$dir/companion" --start
-    ;;
-stop-companion) stop catamaran-companion ;;
-prove-nacos2)
-    catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" --java-home "$java" \
-        --work-dir "$dir/trial"
-    [ -n "$2" ] || warm_up
-    ;;
-backup-running) [ "$(old_server "$1")" != nacos1 ] || backup_running ;;
-stop-nacos1) stop_server nacos1 ;;
-prepare-catamaran)
-    # only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
-    as_user test -d "$home/data/protocol/raft/naming_persistent_service" ||
-        catamaran upgrade home for-catamaran "$home"
-    ;;
-start-catamaran)
-    start catamaran simple "$dir/catamaran/bin/catamaran" serve --home "$home" --address "$address" \
-        --set "catamaran.listen=$(as_user cat "$dir/listen" 2>/dev/null || echo address)" \
-        ${companion:+--set "catamaran.config.upstream=http://$companion"}
-    ;;
-stop-catamaran) stop catamaran ;;
-prepare-nacos2) catamaran upgrade home for-nacos2 "$home" --nacos "$nacos2" --address "$address" ;;
-start-nacos2) start nacos2 forking /bin/bash "$nacos2/bin/startup.sh" ;;
-stop-nacos2) stop nacos2 ;;
-prepare-return) catamaran upgrade home back-from-nacos2 "$home" --nacos "$nacos2" ;;
-pack-records) catamaran upgrade home pack "$home" ;;
-unpack-records) catamaran upgrade home unpack "$home" ;;
-prepare-nacos1) catamaran upgrade home for-nacos1 "$home" ;;
-start-nacos1) start_nacos1 ;;
+    check-node) catamaran --version ;;
+    backup-database)
+        as_user mkdir -p "$dir/backup"
+        catamaran schema dump --home "$home" --out "$dir/backup/database-$(date -u +%Y%m%dT%H%M%SZ).sql"
+        ;;
+    schema)
+        case ${2:-} in 3.*) set -- --sync-copies ;; *) set -- ;; esac
+        catamaran schema apply --home "$home" --to "$(schema_version)" --journal "$dir/journal" "$@"
+        ;;
+    start-companion)
+        start catamaran-companion simple "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" \
+            --home "$home" --address "$companion" --companion-home "$dir/companion" --start
+        ;;
+    stop-companion) stop catamaran-companion ;;
+    prove-nacos2)
+        catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" \
+            --java-home "$(if is_in_place; then java_for "$2"; else echo "$java"; fi)" \
+            --work-dir "$dir/trial"
+        [ -n "$2" ] || warm_up
+        ;;
+    backup-running) [ "$(old_server "$1")" != nacos1 ] || backup_running ;;
+    stop-nacos1) stop_server nacos1 ;;
+    prepare-catamaran)
+        # only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
+        as_user test -d "$home/data/protocol/raft/naming_persistent_service" ||
+            catamaran upgrade home for-catamaran "$home"
+        ;;
+    start-catamaran)
+        start catamaran simple "$dir/catamaran/bin/catamaran" serve --home "$home" --address "$address" \
+            --set "catamaran.listen=$(as_user cat "$dir/listen" 2>/dev/null || echo address)" \
+            ${companion:+--set "catamaran.config.upstream=http://$companion"}
+        ;;
+    stop-catamaran) stop catamaran ;;
+    prepare-nacos2) catamaran upgrade home for-nacos2 "$home" --nacos "$nacos2" --address "$address" ;;
+    start-nacos2) start nacos2 forking /bin/bash "$nacos2/bin/startup.sh" ;;
+    stop-nacos2) stop nacos2 ;;
+    prepare-return) catamaran upgrade home back-from-nacos2 "$home" --nacos "$nacos2" ;;
+    pack-records) catamaran upgrade home pack "$home" ;;
+    unpack-records) catamaran upgrade home unpack "$home" ;;
+    prepare-nacos1) catamaran upgrade home for-nacos1 "$home" ;;
+    start-nacos1) start_nacos1 ;;
 
-# $1 and $2 are the earlier and the later release, and $3 is a variable for the earlier one
-stop-old) stop_server "$(old_server "$1")" ;;
-prepare-new) prepare_new "$(old_server "$1")" "nacos-$2" ;;
-start-new) start_server "nacos-$2" ;;
-stop-new) stop_server "nacos-$2" ;;
-return-derby) catamaran upgrade home return-derby "$home" --nacos "$nacos2" ;;
-start-old) variable=$3 start_server "$(old_server "$1")" ;;
-stop-same) stop_same "$1" ;;
-start-same) variable=$3 start_same ;;
-*) fail "there is no action $action" ;;
-esac)
+    # $1 and $2 are the earlier and the later release, and $3 is a variable for the earlier one
+    stop-old) stop_server "$(old_server "$1")" ;;
+    prepare-new) prepare_new "$(old_server "$1")" "nacos-$2" ;;
+    start-new) start_server "nacos-$2" ;;
+    stop-new) stop_server "nacos-$2" ;;
+    return-derby) catamaran upgrade home return-derby "$home" --nacos "$nacos2" ;;
+    start-old) variable=$3 start_server "$(old_server "$1")" ;;
+    stop-same) stop_same "$1" ;;
+    start-same) variable=$3 start_same ;;
+    *) fail "there is no action $action" ;;
+    esac
+}
+
+# The driver calls this after the last script, so that a text that is cut off does nothing.
+main() {
+    case $1 in
+    discover | facts | ports | log-if-ended | boot | leftovers) ;;
+    *) await_earlier_action ;;
+    esac
+    (
+        # a server that an action starts must not inherit the lock
+        exec 9<&-
+        if is_in_place; then act_in_place "$@"; else act "$@"; fi
+    )
+}

@@ -4,10 +4,11 @@
 # With logins on, set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's.
 platform: hosts
 @LOCAL@
+@LAYOUT@
 
 # home, user, unit: those of the old Nacos; the unit is none where startup.sh was run by hand.
-# java: runs Catamaran and the new Nacos. One inside dir is copied there from this machine.
-# dir: gets Catamaran, the saved settings and the backups. nacos2: gets the target.
+# java: runs Catamaran, and a Nacos that needs it. One inside dir is copied there from this machine.
+# dir: gets Catamaran, the saved settings and the backups. nacos2: where the target is unpacked.
 # heap: the most that a member may take, in a cluster of 1.x.
 nodes:
 @NODES@

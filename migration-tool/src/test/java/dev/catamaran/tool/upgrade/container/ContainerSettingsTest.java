@@ -126,7 +126,7 @@ class ContainerSettingsTest {
         assertThat(variables).isEqualTo(container.read().forRelease("3.0.3").nacos2());
         assertThat(variables.get("SPRING_APPLICATION_JSON"))
                 .contains("auth.console.enabled\":\"${nacos.core.auth.enabled}");
-assertThat(variables).containsEntry("NACOS_AUTH_ENABLE", "false");
+        assertThat(variables).containsEntry("NACOS_AUTH_ENABLE", "false");
     }
 
     /** The stock secret has 69 characters: Nacos 2.2.3 takes them raw, and others drop the last. */

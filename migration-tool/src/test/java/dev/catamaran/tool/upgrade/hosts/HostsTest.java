@@ -108,6 +108,20 @@ class HostsTest {
     }
 
     @Test
+    void aReleasedFileKeepsItsSeparateLayout() throws Exception {
+        assertThat(UpgradeFileReader.parse("u", text(HEALTHY)).hosts().orElseThrow().inPlace())
+                .isFalse();
+        assertThat(
+                        UpgradeFileReader.parse("u", text(HEALTHY) + "layout: in-place")
+                                .hosts()
+                                .orElseThrow()
+                                .inPlace())
+                .isTrue();
+        assertThatThrownBy(() -> first(text(HEALTHY) + "layout: inplace"))
+                .hasMessageContaining("Write in-place or separate");
+    }
+
+    @Test
     void withoutJavaAndRightsAllGoesIntoTheUsersHome() throws Exception {
         Host host = first(text(HEALTHY + "java-17=\njava-21=\nbeside-home=\n"));
 
@@ -160,6 +174,7 @@ class HostsTest {
         "nacos2-files=3, folder-exists",
         "dir-files=3, folder-exists",
         "java=8, java",
+        "in-place-obstacle=no script, layout",
         "free-mb=900, disk",
         "data-filesystem=tmpfs, data-volatile",
         "memory-mb=1000, memory"

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +39,7 @@ class NodeScriptTest {
                 start) cat "$system_root/run/systemd/system/$name.d"/* || true ;;
                 enable) ln -sf "../$name" "$units/a.wants/" ;;
                 disable) find "$units" -name "$name" -type l -delete ;;
-                stop) echo begins >>"$dir/stops"; sleep "${slow:-0}"; echo ends >>"$dir/stops" ;;
+                stop) echo begins >>"$system_root/stops"; sleep "${slow:-0}"; echo ends >>"$system_root/stops" ;;
                 esac
             }
             sudo() { shift; "$@"; }
@@ -49,6 +52,9 @@ class NodeScriptTest {
     @BeforeEach
     void install() throws Exception {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
+        Files.setPosixFilePermissions(
+                Files.writeString(root.resolve("scripts"), Ssh.scripts()),
+                PosixFilePermissions.fromString("rw-r--r--"));
         prepare(
                 "mkdir -p nacos/conf upgrade/nacos1 etc/cron.d $units/a.wants; :"
                         + " >$units/nacos.service; systemctl enable nacos");
@@ -79,7 +85,7 @@ class NodeScriptTest {
     }
 
     private static String action(String words) {
-        return "(set -- " + words + "\n" + Ssh.resource("node.sh") + ")";
+        return "(set -- " + words + "; . ./scripts)";
     }
 
     @Test
@@ -105,7 +111,7 @@ class NodeScriptTest {
         CommandProcess.Output output = bash(fault + "; " + action("stop-nacos1"));
         assertThat(output.exitCode()).isOne();
         assertThat(output.error()).contains(message);
-        assertThat(root.resolve("upgrade/stops")).doesNotExist();
+        assertThat(root.resolve("stops")).doesNotExist();
     }
 
     @Test
@@ -122,15 +128,15 @@ class NodeScriptTest {
     }
 
     @Test
-void aVariableReachesOneStartOfTheOperatorsUnit() throws Exception {
- assertThat(bash(action("start-old 2.2.3 2.5.1 A=b")).out()).contains("Environment=A=b");
- assertThat(root.resolve("run/systemd/system/nacos.service.d")).isEmptyDirectory();
-}
+    void aVariableReachesOneStartOfTheOperatorsUnit() throws Exception {
+        assertThat(bash(action("start-old 2.2.3 2.5.1 A=b")).out()).contains("Environment=A=b");
+        assertThat(root.resolve("run/systemd/system/nacos.service.d")).isEmptyDirectory();
+    }
 
-@Test
+    @Test
     void aRepeatedActionWaitsForTheEarlierOne() throws Exception {
         prepare("slow=0.2; " + action("stop-nacos1") + " & " + action("stop-nacos1") + "; wait");
-        assertThat(root.resolve("upgrade/stops")).hasContent("begins\nends\n".repeat(4));
+        assertThat(root.resolve("stops")).hasContent("begins\nends\n".repeat(4));
     }
 
     @Test
@@ -157,5 +163,116 @@ void aVariableReachesOneStartOfTheOperatorsUnit() throws Exception {
                                 .text("starters")
                                 .replace(root.toRealPath() + "/", ""))
                 .isEqualTo("etc/cron.d/watchdog etc/rc.local " + UNITS + "a.wants/second.service");
+    }
+
+    /**
+     * A home that is started by a bare script, beside an unpacked target. Each server is a shell
+     * named java, which notes the jar and the mode that it was started with.
+     */
+    private static final String BARE_HOME =
+            """
+            mkdir -p {nacos,nacos-2}/{bin,conf,target} upgrade/catamaran/bin jdk/bin disk
+            ln -s ../disk nacos/logs; ln -s ../../etc/own.properties nacos/conf/application.properties
+            cp /bin/bash jdk/bin/java
+            echo 'echo "$(cat "$2") $3" >>"${0%/*}/starts"; while [ -e "$0" ]; do sleep 0.1; done' >server
+            cat >nacos/bin/startup.sh <<END
+            #!/bin/bash
+            \\$JAVA_HOME/bin/java $PWD/server -Dnacos.home=$home $home/target/nacos-server.jar \\$2 &>/dev/null &
+            END
+            cat >upgrade/catamaran/bin/catamaran <<END
+            #!/bin/bash
+            [ \\$1 != serve ] || exec $PWD/jdk/bin/java $PWD/server x /dev/null member dev.catamaran.server.boot.CatamaranServer $home
+            END
+            chmod 750 nacos/bin/startup.sh upgrade/catamaran/bin/catamaran; cp nacos/bin/startup.sh nacos-2/bin
+            echo old | tee etc/own.properties nacos/target/nacos-server.jar
+            echo new | tee nacos-2/{conf/application.properties,target/nacos-server.jar}
+            touch nacos-2/{.catamaran-stamp,conf/catamaran.env} upgrade/{.catamaran-dir,settings.json}; mkdir nacos/data
+            JAVA_HOME=$PWD/jdk nacos/bin/startup.sh -m given
+            """;
+
+    private static final String IN_PLACE =
+            "layout=in-place unit=none mode=cluster address=127.0.0.1:1 companion= heap=64; ";
+
+    /** Runs each action twice, as a resumed job may. */
+    private void inPlace(String... actions) throws Exception {
+        for (String one : actions) {
+            prepare(IN_PLACE + "set -e; " + (action(one + " 2.0.3 2.5.1 ''") + "\n").repeat(2));
+        }
+    }
+
+    private void assertStarts(String... servers) {
+        await().ignoreExceptions()
+                .untilAsserted(
+                        () ->
+                                assertThat(Files.readAllLines(root.resolve("starts")))
+                                        .map(String::strip)
+                                        .containsExactly(servers));
+    }
+
+    private void startBareHome() throws Exception {
+        prepare(BARE_HOME);
+        assertStarts("old given");
+        inPlace("backup-running");
+    }
+
+    @Test
+    void aReleaseTakesTheHomeAndAnUndoLeavesItAsItWas() throws Exception {
+        startBareHome();
+        String listing =
+                "find nacos/{bin,conf,target} etc/own.properties ! -type d -printf '%p %y %m %s"
+                        + " %T@\\n"
+                        + "' | sort";
+        String before = bash(listing).out();
+        inPlace("stop-old", "prepare-new");
+        assertThat(bash("nacos/bin/startup.sh").error()).contains("is replacing this server");
+        inPlace("start-new");
+        assertStarts("old given", "new cluster");
+        assertThat(root.resolve("etc/own.properties")).hasContent("new");
+        inPlace("stop-new", "start-old");
+        assertStarts("old given", "new cluster", "old given");
+        assertThat(bash(listing).out()).isEqualTo(before);
+    }
+
+    @Test
+    void theOperatorsScriptStartsOneMemberAndLaterTheTargetWithoutCatamaran() throws Exception {
+        startBareHome();
+        inPlace("stop-nacos1", "start-catamaran");
+        prepare("nacos/bin/startup.sh");
+        assertThat(bash(IN_PLACE + action("leftovers")).exitCode()).isOne();
+        inPlace("stop-catamaran", "prepare-nacos2", "start-nacos2");
+        assertStarts("old given", "member", "new cluster");
+
+        cleanUp(IN_PLACE, Set.of(HostsCleanup.Kind.PROGRAMS, HostsCleanup.Kind.SECRETS));
+        assertThat(root.resolve("upgrade").toFile().list())
+                .containsOnly(".catamaran-dir", "backup", "before-2");
+        assertThat(bash(IN_PLACE + action("stop-nacos2")).error()).contains("has been cleaned up");
+        cleanUp(IN_PLACE, Set.of(HostsCleanup.Kind.values()));
+        assertThat(root.toFile().list()).doesNotContain("upgrade", "nacos-2");
+        prepare("env -u JAVA_HOME nacos/bin/startup.sh");
+        assertStarts("old given", "member", "new cluster", "new cluster");
+    }
+
+    @Test
+    void cleanupRemovesAStrayUnitAndNothingThatIsUsedOrForeign() throws Exception {
+        prepare(
+                BARE_HOME.replace("jdk", "upgrade/java")
+                        + "touch upgrade/notes.txt; echo '# Written by catamaran upgrade.'"
+                        + " >$units/catamaran.service; systemctl enable catamaran");
+        assertStarts("old given");
+        cleanUp("layout=separate; ", Set.of(HostsCleanup.Kind.values()));
+        prepare("layout=separate; " + action("remove-leftovers $dir/java $dir/notes.txt"));
+        assertThat(root.resolve("upgrade").toFile().list())
+                .containsOnly(".catamaran-dir", "java", "notes.txt");
+        assertThat(root.resolve(UNITS + "a.wants").toFile().list()).containsOnly("nacos.service");
+        assertThat(root.resolve(UNITS + "catamaran.service")).doesNotExist();
+    }
+
+    private void cleanUp(String variables, Set<HostsCleanup.Kind> kinds) throws Exception {
+        String paths =
+                HostsCleanup.parse("a", bash(variables + action("leftovers")).out()).stream()
+                        .filter(one -> one.isRemovable(kinds))
+                        .map(HostsCleanup.Leftover::path)
+                        .collect(Collectors.joining(" "));
+        prepare(variables + action("remove-leftovers " + paths));
     }
 }

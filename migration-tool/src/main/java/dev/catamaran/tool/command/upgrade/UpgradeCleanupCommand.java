@@ -1,0 +1,149 @@
+package dev.catamaran.tool.command.upgrade;
+
+import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.hosts.HostsCleanup;
+import dev.catamaran.tool.upgrade.hosts.HostsCleanup.Kind;
+import dev.catamaran.tool.upgrade.hosts.HostsCleanup.Leftover;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Removes what an upgrade has left on the hosts. */
+@Command(
+        name = "cleanup",
+        description = {
+            "Lists what an upgrade has left on the hosts, asks, and removes it.",
+            "",
+            "It removes Catamaran's programs, its units and the saved secrets, but nothing that a"
+                + " running server uses. The job must have ended, and every Nacos server must run."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  catamaran upgrade cleanup upgrade.yaml",
+            "  catamaran upgrade cleanup upgrade.yaml --backups --old-release --yes",
+            "",
+            "Exit codes: 0 done, 1 failed, 2 wrong usage or a wrong file, 3 refused,",
+            "5 not confirmed. After 3 and 5, nothing was removed."
+        })
+final class UpgradeCleanupCommand implements Callable<Integer> {
+    /** The fields of {@code --json}. */
+    record Answer(String outcome, List<Leftover> removed, List<Leftover> left) {}
+
+    @Spec private CommandSpec spec;
+    @Mixin private UpgradeOptions options;
+
+    @Option(
+            names = "--backups",
+            description = "Also remove the backups of the homes and the database.")
+    private boolean backups;
+
+    @Option(
+            names = "--old-release",
+            description = "Also remove the earlier release and its data, and so the way back.")
+    private boolean oldRelease;
+
+    @Option(names = "--yes", description = "Remove without asking.")
+    private boolean yes;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try (UpgradeOptions.Session session = options.open(spec)) {
+            HostsCleanup cleanup = new HostsCleanup(session.file(), session.directory());
+            List<Leftover> found;
+            try {
+                requireEnded(session);
+                found = cleanup.list();
+            } catch (IOException e) {
+                return session.printer().refusal(String.valueOf(e.getMessage()));
+            }
+            return clean(cleanup, found, session.printer());
+        }
+    }
+
+    private static void requireEnded(UpgradeOptions.Session session) throws IOException {
+        if (session.file().hosts().isEmpty()) {
+            throw new IOException(
+                    "cleanup serves only the platform hosts. The job's report names what remains"
+                            + " elsewhere");
+        }
+        for (String address : session.file().addresses()) {
+            Optional<String> job = session.cluster().read(address, Canary.LOCK);
+            if (job.isPresent()) {
+                throw new IOException(
+                        "job "
+                                + job.get()
+                                + " has not ended, and needs these files. Finish it or roll it back"
+                                + " first");
+            }
+        }
+    }
+
+    private int clean(HostsCleanup cleanup, List<Leftover> found, UpgradePrinter printer)
+            throws IOException, InterruptedException {
+        Set<Kind> kinds = EnumSet.of(Kind.UNITS, Kind.PROGRAMS, Kind.SECRETS);
+        if (backups) {
+            kinds.add(Kind.BACKUPS);
+        }
+        if (oldRelease) {
+            kinds.add(Kind.OLD_RELEASE);
+        }
+        List<Leftover> chosen = found.stream().filter(one -> one.isRemovable(kinds)).toList();
+        found.forEach(one -> printer.relay(describe(one, chosen.contains(one))));
+        if (!chosen.isEmpty() && !yes && !UpgradeRun.typesYes("This cannot be taken back.")) {
+            printer.print(
+                    new Answer("UNCONFIRMED", List.of(), found),
+                    List.of("Nothing was removed. Add --yes to remove what is listed."));
+            return UpgradePrinter.UNCONFIRMED;
+        }
+        cleanup.remove(chosen, printer::progress);
+        List<Leftover> left = cleanup.list();
+        List<Leftover> removed =
+                chosen.stream()
+                        .filter(
+                                one ->
+                                        left.stream()
+                                                .noneMatch(
+                                                        other ->
+                                                                other.node().equals(one.node())
+                                                                        && other.path()
+                                                                                .equals(
+                                                                                        one
+                                                                                                .path())))
+                        .toList();
+        // a stray companion's files are free only once its unit has gone
+        boolean done = left.stream().noneMatch(one -> one.isRemovable(kinds));
+        printer.print(
+                new Answer(done ? "CLEANED" : "FAILED", removed, left),
+                List.of(
+                        "Removed %d files and folders; %d stay.%s"
+                                .formatted(
+                                        removed.size(),
+                                        left.size(),
+                                        done ? "" : " Run the command again for the rest.")));
+        return done ? ExitCodes.DONE : ExitCodes.FAILED;
+    }
+
+    private static String describe(Leftover one, boolean chosen) {
+        String kind = one.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String why = one.inUse() ? " (in use)" : " (--" + kind + " removes it)";
+        return "%-6s %s %-11s %5d MB  %s%s"
+                .formatted(
+                        chosen ? "remove" : "keep",
+                        one.node(),
+                        kind,
+                        one.megabytes(),
+                        one.path(),
+                        chosen ? "" : why);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Lists and removes what an upgrade has left on hosts.
+ *
+ * @param directory the folder of the upgrade file
+ */
+public record HostsCleanup(UpgradeFile file, Path directory) {
+    /** The last two are the way back. */
+    public enum Kind {
+        UNITS,
+        PROGRAMS,
+        SECRETS,
+        BACKUPS,
+        OLD_RELEASE
+    }
+
+    /** A file or folder on a node. One that is in use is never removed. */
+    public record Leftover(String node, Kind kind, boolean inUse, long megabytes, String path) {
+        public boolean isRemovable(Set<Kind> kinds) {
+            return !inUse && kinds.contains(kind);
+        }
+    }
+
+    private List<RemoteHost> nodes() {
+        Hosts hosts = file.hosts().orElseThrow();
+        Ssh ssh = new Ssh(hosts.sshConfig().map(directory::resolve));
+        return hosts.machines().stream().map(host -> new RemoteHost(ssh, file, host)).toList();
+    }
+
+    public List<Leftover> list() throws IOException, InterruptedException {
+        List<Leftover> all = new ArrayList<>();
+        for (RemoteHost node : nodes()) {
+            all.addAll(parse(node.host().address(), ask(node, List.of("leftovers"))));
+        }
+        return all;
+    }
+
+    static List<Leftover> parse(String node, String output) {
+        return Pattern.compile("(?m)^leftover (\\w+) (\\w+) (\\d+) (.+)$")
+                .matcher(output)
+                .results()
+                .map(
+                        line ->
+                                new Leftover(
+                                        node,
+                                        Kind.valueOf(line.group(1)),
+                                        !line.group(2).equals("unused"),
+                                        Long.parseLong(line.group(3)),
+                                        line.group(4)))
+                .toList();
+    }
+
+    public void remove(List<Leftover> chosen, Consumer<String> log)
+            throws IOException, InterruptedException {
+        for (RemoteHost node : nodes()) {
+            log.accept("cleaning up " + node.host().address());
+            ask(
+                    node,
+                    Stream.concat(
+                                    Stream.of("remove-leftovers"),
+                                    chosen.stream()
+                                            .filter(one -> one.node().equals(node.host().address()))
+                                            .map(Leftover::path))
+                            .toList());
+        }
+    }
+
+    private static String ask(RemoteHost node, List<String> action)
+            throws IOException, InterruptedException {
+        CommandProcess.Output output = node.ask(action.toArray(String[]::new));
+        if (output.exitCode() != 0) {
+            throw new IOException(node.host().address() + ": " + output.error());
+        }
+        return output.out();
+    }
+}

@@ -1,0 +1,237 @@
+# The actions of the layout "in-place", which follow node.sh. Every server runs in the old home, and
+# is started by the operator's unit, which is never edited or disabled. What a reboot, a watchdog or
+# the operator starts is decided by bin/startup.sh alone. It is one of three scripts:
+#
+#   Nacos's own     while a Nacos should run
+#   a refusal       from a stop until the next server's files are complete
+#   a member's      while a member should run
+#
+# In the last two cases, Nacos's own script waits beside it.
+#
+# shellcheck shell=bash disable=SC2154,SC2016
+
+SCRIPT=bin/startup.sh
+PARKED=bin/startup-nacos.sh
+
+# Prints why the Nacos with this process id cannot be replaced in place, if anything.
+in_place_obstacle() {
+    local file own properties
+    own=$(unit_of "$1")
+    for file in bin conf target "$SCRIPT" conf/application.properties; do
+        as_user test -w "$home/$file" || { echo "$user cannot write $home/$file"; return; }
+    done
+    if ! as_user grep -qzxF "BASE_DIR=$home" "/proc/$1/environ" ||
+        ! grep -qzxF "$home/target/nacos-server.jar" "/proc/$1/cmdline"; then
+        echo "Nacos was not started by $home/$SCRIPT from target/nacos-server.jar"
+    elif ! type flock cmp >/dev/null 2>&1; then
+        echo "the host lacks flock or cmp"
+    elif [ "$own" != none ]; then
+        properties=$(systemctl show -p Type -p PIDFile -p ExecStart "$own")
+        [[ $properties =~ Type=(forking|oneshot) && $properties = *startup.sh* && $properties != *PIDFile=/* ]] ||
+            echo "the unit $own has a PIDFile, is not of Type=forking, or does not run startup.sh"
+    fi
+}
+
+has_stub() {
+    local text
+    text=$(as_user cat "$home/$SCRIPT") || fail "$home/$SCRIPT cannot be read"
+    [[ $text = *"$MARK"* ]]
+}
+
+# Replaces the start script with the commands on standard input.
+write_stub() {
+    has_stub || as_user cp -Ppf "$home/$SCRIPT" "$home/$PARKED"
+    { printf '#!/bin/sh\n%s\n' "$MARK"; cat; } | as_user sh -ec 'cat >"$0.new"
+        chmod --reference="$0" "$0.new"; sync "$0.new" "$1"; mv "$0.new" "$0"' "$home/$SCRIPT" "$home/$PARKED"
+}
+
+refuse_starts() {
+    as_user test -x "$dir/catamaran/bin/catamaran" ||
+        fail "$dir has been cleaned up. Run catamaran upgrade check, which copies the programs again"
+    write_stub <<'END'
+echo "catamaran upgrade is replacing this server. Go on with that job, or roll it back." >&2
+exit 1
+END
+}
+
+allow_nacos() {
+    if has_stub; then as_user mv "$home/$PARKED" "$home/$SCRIPT"; fi
+}
+
+start_unit() {
+    as_root systemctl reset-failed "$unit" 2>/dev/null || true
+    as_root systemctl start "$unit" || fail "$(server_log "$1")"
+}
+
+# The option -Dreplaces lets shutdown.sh and watchdogs, which look for these words, find the member.
+start_member() {
+    as_user mkdir -p "$dir/logs" "$dir/tmp"
+    write_stub <<END
+# A Catamaran member stands in for Nacos until the upgrade goes on.
+cd "$dir" && exec 8>>member.lock || exit 1
+flock -n 8 || exit 0
+unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS
+ulimit -n "\$(ulimit -Hn)"
+export JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json"
+export CATAMARAN_JAVA_OPTS="-Xmx${heap}m -Djava.io.tmpdir=$dir/tmp -Dreplaces=$home/target/nacos-server.jar,nacos.nacos"
+nohup "$dir/catamaran/bin/catamaran" serve --home "$home" --address "$address" \\
+    --set "catamaran.listen=$(as_user cat "$dir/listen")" ${companion:+--set \"catamaran.config.upstream=http://$companion\"} \\
+    </dev/null >>logs/catamaran.out 2>&1 &
+END
+    if [ "$unit" = none ]; then as_user setsid sh "$home/$SCRIPT" </dev/null; else start_unit catamaran; fi
+    save_pid catamaran catamaran
+}
+
+stop_member() {
+    refuse_starts
+    [ "$unit" = none ] || stop_unit "$unit"
+    end_processes "$(pids_of catamaran)"
+}
+
+# The Java of a release: that of the old Nacos, unless the release needs a later one.
+java_for() {
+    local old
+    old=$(as_user cat "$dir/nacos1/cmdline" | tr '\0' '\n' | sed -n '1s#/bin/java$##p')
+    if [[ -z $old || ($1 = 3.* && $(java_major "$old") -lt 17) ]]; then echo "$java"; else echo "$old"; fi
+}
+
+# Runs as the servers' user, in the home. A file keeps its mode, and a link stays a link.
+# replace_file FROM TO
+replace_file() {
+    local to
+    to=$(readlink -f "$2")
+    (umask 077 && cat "$1" >"$to.new")
+    chmod --reference="$([ -e "$to" ] && echo "$to" || echo "$1")" "$to.new"
+    touch -r "$1" "$to.new"
+    sync "$to.new"
+    cmp "$1" "$to.new"
+    mv "$to.new" "$to"
+}
+
+# copy_release FROM KEPT: the folder with the old files gets its name only when it has them all.
+copy_release() {
+    local file files=("$PARKED" target/nacos-server.jar)
+    for file in "$1"/conf/*; do
+        case $file in
+        *.dist | */cluster.conf) ;;
+        # the console's announcements are the operator's texts
+        *.conf) [ -e "conf/${file##*/}" ] || files+=("conf/${file##*/}") ;;
+        *) files+=("conf/${file##*/}") ;;
+        esac
+    done
+    if [ ! -d "$2" ]; then
+        rm -rf "$2.new"
+        mkdir -p "$2.new"/{bin,conf,target}
+        printf '%s\n' "${files[@]}" >"$2.new/files"
+        for file in "${files[@]}"; do [ ! -e "$file" ] || replace_file "$file" "$2.new/$file"; done
+        cp -r "$dir/nacos1" "$2.new"
+        sync "$2.new/files"
+        mv "$2.new" "$2"
+    fi
+    for file in "${files[@]}"; do replace_file "$1/$file" "$file"; done
+}
+
+# restore_release KEPT: the later release's settings are kept, since the operator may have edited them.
+restore_release() {
+    local file
+    [ -d "$1" ] || return 0
+    mkdir -p "$dir/backup"
+    cp --backup=numbered conf/application.properties "$dir/backup/undone.properties"
+    while read -r file; do
+        if [ -e "$1/$file" ]; then replace_file "$1/$file" "$file"; else rm -f "$file"; fi
+    done <"$1/files"
+    cp -r "$1/nacos1" "$dir"
+    mv -T "$1" "$1.new"
+    rm -r "$1.new"
+}
+
+in_home() {
+    as_user bash -euc "$(declare -f replace_file "$1"; declare -p dir PARKED)"$'\n''cd "$0"; "$@"' "$home" "$@"
+}
+
+# install_release RELEASE
+install_release() {
+    local from runtime assignment
+    from=$(home_of "nacos-$1")
+    runtime=$(java_for "$1")
+    assignment="JAVA_HOME=\${JAVA_HOME:-'$runtime'}"
+    if [[ $runtime = "$dir"/* ]]; then
+        as_user cp -rT "$runtime" "$home/java-17"
+        assignment="JAVA_HOME='$home/java-17'"
+    elif [ "$runtime" != "$(java_for 2)" ] || as_user grep -qE "^\s*(export )?JAVA_HOME=[\"']?/" "$home/$PARKED"; then
+        assignment="JAVA_HOME='$runtime'"
+    fi
+    catamaran upgrade home edit-settings "$home" --nacos "$from" --address "$address"
+    as_user sh -ec '{ head -n 1 "$0"; cat; tail -n +2 "$0"; } >"$1"' "$from/$SCRIPT" "$from/$PARKED" <<END
+
+# catamaran: these lines give this release the mode, Java, heap and options of the earlier one.
+$assignment
+given_options=\$JAVA_OPT
+set -a; . "\$(dirname "\$0")/../conf/catamaran.env"; set +a
+JAVA_OPT="\$JAVA_OPT \$given_options$([ "$mode" = cluster ] || echo ' -Dnacos.server.ip=127.0.0.1')"
+set -- -m $mode "\$@"
+END
+    in_home copy_release "$from" "$dir/before-$1"
+}
+
+# Without a unit, the script is released only once its server runs, or a watchdog could start a second.
+start_installed() {
+    if [ "$unit" != none ]; then
+        allow_nacos
+        start_unit "$1"
+    elif [ -z "$(pids_of nacos1)" ]; then
+        refuse_starts
+        # the old script has added its whole command line to JAVA_OPT
+        as_user env -i setsid /bin/bash -euc 'cd "$(<"$0/cwd")" || cd /
+            while IFS= read -rd "" one; do export "$one" 2>/dev/null || true; done <"$0/environ"
+            unset JAVA_OPT; ulimit -n "$(ulimit -Hn)"; exec /bin/bash "$1"' \
+            "$dir/nacos1" "$home/$PARKED" </dev/null >/dev/null 2>&1
+    fi
+    save_pid "$1" nacos1
+    allow_nacos
+}
+
+start_earlier() {
+    [ "$unit" = none ] || allow_nacos
+    start_saved nacos1
+    allow_nacos
+}
+
+# $2 and $3 are the earlier and the later release, which the staged way calls 2.
+act_in_place() {
+    case $1 in
+    stop-nacos1 | stop-nacos2 | stop-old | stop-new)
+        if [[ $1 = stop-new && -n $(pids_of nacos1) ]] && ! has_stub && ! as_user test -d "$dir/before-$3"; then
+            fail "$dir/before-$3 has been removed, so there is no release to return to"
+        fi
+        refuse_starts
+        stop_nacos restarted "$unit"
+        ;;
+    start-catamaran) start_member ;;
+    stop-catamaran) stop_member ;;
+    prepare-nacos2)
+        catamaran upgrade home rebuild-logs "$home"
+        install_release 2
+        ;;
+    start-nacos2) start_installed nacos2 ;;
+    prepare-return)
+        in_home restore_release "$dir/before-2"
+        act "$@"
+        ;;
+    start-nacos1) start_earlier ;;
+    prepare-new)
+        catamaran upgrade home set-aside "$home" --release "$3" --address "$([ "$mode" = cluster ] || echo "$address")"
+        install_release "$3"
+        ;;
+    start-new) start_installed "nacos-$3" ;;
+    return-derby) catamaran upgrade home return-derby "$home" --release "$3" ;;
+    start-old)
+        if [ -z "$(pids_of nacos1)" ]; then
+            catamaran upgrade home put-back "$home" --release "$3"
+            in_home restore_release "$dir/before-$3"
+        fi
+        variable=$4 start_earlier
+        ;;
+    *) act "$@" ;;
+    esac
+}
