@@ -57,7 +57,7 @@ public final class Exposures {
                             .formatted(CompanionSettings.SECRET));
             if (next.value(CompanionSettings.IDENTITY_KEY).equals(DerivedIdentity.KEY)) {
                 open.add(
-                        "the server identity is derived from that published secret. Set %s to a random text too."
+                        "the server identity is derived from the published token secret. Set %s to a random text too."
                                 .formatted(CompanionSettings.IDENTITY_VALUE));
             }
         }

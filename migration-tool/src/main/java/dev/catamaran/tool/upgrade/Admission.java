@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.function.Supplier;
 import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -183,7 +184,10 @@ public final class Admission {
     }
 
     /** The progress with which a rollback begins or goes on. */
-    public JobProgress rollback() throws StepFailedException {
+    public JobProgress rollback() throws StepFailedException { return rollback(Optional::empty); }
+
+/** The same, given the release of a single server that no longer starts after its upgrade. */
+public JobProgress rollback(Supplier<Optional<String>> targetRelease) throws StepFailedException {
         refuseOtherDrivers();
         refuseUnfinishedRestart();
         Optional<JobProgress> resumed = resumed();
@@ -194,7 +198,7 @@ public final class Admission {
         Optional<String> replacing =
                 unfinished.flatMap(job -> job.progress().mark(JobProgress.NODE));
         if (observer.file().way() != Way.STAGED) {
-            return swapBack(cluster, replacing);
+            return swapBack(cluster, replacing, targetRelease);
         }
         refuse("the rollback cannot begin", Planner.rollbackObstacles(cluster, replacing));
         if (unfinished.isEmpty() && !takeOver && cluster.running(Software.CATAMARAN).isEmpty()) {
@@ -211,22 +215,23 @@ public final class Admission {
                 .orElse(back);
     }
 
-    private JobProgress swapBack(ClusterState cluster, Optional<String> replacing)
+    private JobProgress swapBack(ClusterState cluster, Optional<String> replacing, Supplier<Optional<String>> targetRelease)
             throws StepFailedException {
         Optional<JobProgress> job = unfinished.map(Unfinished::progress);
         List<Step> steps;
         Optional<String> first;
         if (observer.file().way() == Way.SINGLE) {
             NodeState server = cluster.nodes().get(0);
-            String target = job.map(JobProgress::target).orElse(server.version());
-            if (server.release().isEmpty() && job.isEmpty()) {
+            Optional<String> known = job.map(JobProgress::target).or(() -> server.runs(Software.NONE) ? targetRelease.get() : Optional.empty());
+String target = known.orElse(server.version());
+if (server.release().isEmpty() && known.isEmpty()) {
                 throw new StepFailedException(
                         "the rollback cannot begin: "
                                 + String.join("; ", server.problems())
                                 + ". Start the new server, or the old one by hand");
             }
             if (!(job.isEmpty()
-                    ? server.runsAtLeast("2.5.0")
+                    ? known.isPresent() || server.runsAtLeast("2.5.0")
                     : replacing.isPresent() || server.runsAtLeast(target))) {
                 throw new StepFailedException("the server has not been replaced");
             }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.Optional;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.plan.Content;
@@ -16,7 +17,10 @@ public interface ContentClient {
      */
     Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException;
 
-    /** The newest entries of a config's history. */
+    /** The MD5 of a config's stored content. */
+Optional<String> md5(String address, ConfigKey config) throws IOException;
+
+/** The newest entries of a config's history. */
     List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) throws IOException;
 
     /** Whether the user nacos can log in with the password nacos. */

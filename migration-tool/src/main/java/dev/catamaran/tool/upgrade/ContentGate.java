@@ -78,7 +78,15 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                         differences.isEmpty() ? "" : ", and differ: " + Baseline.some(differences));
     }
 
-    private record Comparison(Content now, Set<String> differences) {}
+    /** Whether a server lacks content that this job has seen; false if that cannot be told. */
+boolean findsLoss(String node) {
+ try {
+  Optional<Content> saved = job.store().content();
+  return !accepted && saved.isPresent() && !compare(saved.get(), node).differences().isEmpty();
+ } catch (IOException unreadable) { return false; }
+}
+
+private record Comparison(Content now, Set<String> differences) {}
 
     /** A deletion between two pages hides another config, so a difference must show twice. */
     private Comparison compare(Content before, String node) throws IOException {
@@ -92,17 +100,24 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
     }
 
     private Comparison compareOnce(Content before, String node) throws IOException {
+// the last chance before the first new server converts them
+boolean looksForNewBetas = step.kind() == Step.Kind.PROVE || step.kind() == Step.Kind.FINALIZED;
         Content now =
                 client().read(
                                 node,
-                                config ->
-                                        before.md5(
+                                config -> looksForNewBetas || before.md5(
                                                         new ContentKey(
                                                                 ContentKey.Type.BETA,
                                                                 config.indexKey()),
                                                         mergesPublic())
                                                 .isPresent());
-        Set<String> differences = new TreeSet<>();
+        if (mergesPublic()) {
+ // Nacos 3.x lists the column md5, which is stale after an import by SQL
+ for (ContentKey key : before.differingIn(now, true)) {
+  if (now.items().containsKey(key)) { client().md5(node, key.config().orElseThrow()).ifPresent(md5 -> now.items().put(key, md5)); }
+ }
+}
+Set<String> differences = new TreeSet<>();
         for (ContentKey key :
                 before.differingIn(now, mergesPublic()).stream()
                         .sorted(Comparator.comparing(ContentKey::encoded))
@@ -119,17 +134,17 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
     private boolean wasPublished(ContentKey key, boolean missing, Content before, String node)
             throws IOException {
         ConfigKey config = key.config().orElseThrow();
-        if (!missing && step.crossesTo3x() && Content.isInMergedNamespace(config)) {
-            // 2.x and 3.x file this namespace's history under different ids, and each shows only
-            // its own
-            return true;
-        }
-        boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
-        return client().history(node, config).stream()
-                .anyMatch(
-                        change ->
-                                change.id() > before.historyId()
-                                        && (change.deletesConfig() || !needsDelete));
+        // 2.x and 3.x file this namespace's history under different ids, and each shows only its own
+boolean splitHistory = step.crossesTo3x() && Content.isInMergedNamespace(config);
+if (splitHistory && !missing && step.kind() == Step.Kind.LAST_ROLL) {
+ observer.log().accept("  warning: " + key + " has changed, and no server of 2.x is left to confirm a publish");
+ return true;
+}
+boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
+for (String server : splitHistory ? observer.file().addresses() : List.of(node)) {
+ if (client().history(server, config).stream().anyMatch(change -> change.id() > before.historyId() && (change.deletesConfig() || !needsDelete))) { return true; }
+}
+return false;
     }
 
     /** An undo helps only if another server still has the content. */

@@ -65,7 +65,10 @@ public interface Platform {
         return List.of();
     }
 
-    default TrafficControl traffic() {
+    /** The release that the file upgrades to, where that can be told without a server. */
+default Optional<String> targetRelease() { return Optional.empty(); }
+
+default TrafficControl traffic() {
         return TrafficControl.NONE;
     }
 

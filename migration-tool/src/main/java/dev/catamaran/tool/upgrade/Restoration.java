@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * and a leader that lacks the last writes undoes them. So the leader stops last, and every home
  * gets its records before any server starts.
  */
-record Restoration(Observer observer, RunningJob job, Gate gate, ClientFence fence, Step step) {
+record Restoration(Observer observer, RunningJob job, Gate gate, Watcher watcher, ClientFence fence, Step step) {
 
     private static final String SOURCE = "source";
     private static final String STOPPED = "all stopped";
@@ -62,6 +62,7 @@ record Restoration(Observer observer, RunningJob job, Gate gate, ClientFence fen
         gate.canaries().check();
         if (fenced) {
             refill(nodes.get(0), ephemeral);
+watcher.forgetAbsences();
         }
         for (String node : nodes) {
             fence.open(node);

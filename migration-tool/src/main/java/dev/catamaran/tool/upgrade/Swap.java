@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -35,7 +36,10 @@ record Swap(
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
 
-    private ManagedServer old() {
+    /** Marks that the database of a single server must not replace the one from before its upgrade. */
+private static final String LOST_CONTENT = "lost content";
+
+private ManagedServer old() {
         String release = job.mark(JobProgress.FROM).orElse(step.from());
         return new ManagedServer(
                 release.isEmpty() ? "the old server" : "Nacos " + release,
@@ -99,13 +103,17 @@ record Swap(
         if (!coming().runs().test(now)) {
             job.once(CommandName.BEFORE_NODE, node);
             if (isSingle() && job.mark(STOPPED_AT).isEmpty()) {
-                saveRecords(node);
+                if (!step.swapsForward() && new ContentGate(observer, job, step, gate.accepted().contains(Content.CHANGED)).findsLoss(node)) {
+ observer.log().accept("  %s has lost content, so a Derby database returns as it was before the upgrade".formatted(next().title()));
+ job.setMark(LOST_CONTENT, "yes");
+}
+saveRecords(node);
                 job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
             }
             sequence.stop(leaving(), node);
             if (step.swapsForward()) {
                 job.once(CommandName.PREPARE_NEW, node);
-            } else if (job.mark(CARRYING).isPresent()) {
+            } else if (job.mark(CARRYING).isPresent() && job.mark(LOST_CONTENT).isEmpty()) {
                 // the database of a server that could not be read may be the fault
                 job.once(CommandName.RETURN_DERBY, node);
             }
@@ -197,11 +205,10 @@ record Swap(
                     .saveCarried(
                             step.swapsForward()
                                     ? observer.inventory(node).records()
-                                    : observer.cluster().inventory(node).records(),
+                                    : observer.retry("the records of " + node, Duration.ofSeconds(10), () -> observer.cluster().inventory(node)).records(),
                             node);
             job.setMark(CARRYING, "yes");
-        } catch (IOException unreadable) {
-            if (step.swapsForward()) {
+        } catch (StepFailedException unreadable) { if (step.swapsForward()) {
                 throw unreadable;
             }
             observer.log()

@@ -117,7 +117,13 @@ final class Watcher implements Observer.Alarm {
         started = new Started(start, address);
     }
 
-    void unfollow() {
+    /** For instances that were missing only while no client could reach any server. */
+synchronized void forgetAbsences() {
+ absences = Absences.NONE;
+ returnedInStep.clear();
+}
+
+void unfollow() {
         started = null;
     }
 

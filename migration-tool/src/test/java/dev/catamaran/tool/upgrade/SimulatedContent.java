@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.Optional;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
@@ -79,4 +80,7 @@ final class SimulatedContent implements ContentClient {
     public boolean takesDefaultPassword(String address) {
         return items.containsKey(new ContentKey(ContentKey.Type.USER, "nacos"));
     }
+
+@Override
+public Optional<String> md5(String address, ConfigKey config) { return Optional.ofNullable(items.get(new ContentKey(ContentKey.Type.CONFIG, config.indexKey()))); }
 }

@@ -42,7 +42,8 @@ public final class Simulation implements JobStore {
     final SimulatedCluster cluster;
 
     Optional<String> until = Optional.empty();
-    boolean confirms = true;
+    Optional<String> targetRelease = Optional.empty();
+boolean confirms = true;
     boolean acceptMissing;
     boolean takeOver;
     boolean journalIsBroken;
@@ -101,7 +102,7 @@ public final class Simulation implements JobStore {
 
     Result rollback() {
         cluster.mayStopAll = true;
-        return run(Admission::rollback);
+        return run(admission -> admission.rollback(() -> targetRelease));
     }
 
     public Observer observer() {

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
@@ -32,7 +34,7 @@ class SwapTest {
         return simulation;
     }
 
-    private static Simulation single(long seed) {
+    static Simulation single(long seed) {
         Simulation simulation = new Simulation(new SimulatedCluster(seed, 1), "anna");
         simulation.cluster.swaps.begin("1.4.2", "2.5.1");
         return simulation;
@@ -289,4 +291,17 @@ class SwapTest {
                 .doesNotContain("s3cret");
         assertThat(simulation.cluster.changes).isZero();
     }
+
+
+@Test
+void aSingleServerThatNoLongerStartsAfterItsJobCanReturn() {
+ Simulation run = single(1);
+ run.upgrade();
+ run.cluster.machines.get(0).process = Software.NONE;
+ run.targetRelease = Optional.of("2.5.1");
+// the rollback is a new job, with a folder of its own
+run.saveBaseline(Baseline.EMPTY);
+ assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
+ assertThat(run.cluster.machines.get(0).process).isEqualTo(Software.NACOS_1);
+}
 }

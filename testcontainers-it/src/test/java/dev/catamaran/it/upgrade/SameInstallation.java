@@ -17,7 +17,7 @@ final class SameInstallation {
             systemctl cat nacos gateway
             systemctl is-active nacos gateway
             ls /opt /etc/systemd/system /etc/systemd/system/multi-user.target.wants
-            readlink /opt/nacos/logs "/proc/$(systemctl show --value -p MainPID nacos)/exe"
+            readlink /opt/nacos/logs "/proc/$(pgrep -ox java)/exe"
             pgrep -cx java
             findmnt -no TARGET /opt/nacos/data
             findmnt -no OPTIONS /tmp | grep -o noexec

@@ -131,19 +131,19 @@ final class HostFindings {
     }
 
     /** Why a reboot would start other servers than those that run. */
-    static List<String> ofBoot(Host host, Facts facts) {
+    static List<String> ofBoot(Host host, Facts facts, boolean inPlace) {
         List<String> problems = new ArrayList<>();
         new TreeMap<>(facts.values())
                 .forEach(
                         (key, states) -> {
                             String unit = key.replaceFirst("^unit\\.", "");
                             boolean enabled = states.startsWith("enabled ");
-                            // an operator may start Nacos by hand on purpose
+                            // an operator may start Nacos by hand on purpose, and in place their unit is always right
                             boolean isOperators =
                                     unit.equals(host.unit().replaceFirst("\\.service$", ""));
                             if (!unit.equals(key)
                                     && enabled != states.endsWith(" active")
-                                    && (enabled || !isOperators)) {
+                                    && (!isOperators || (enabled && !inPlace))) {
                                 problems.add(
                                         (enabled
                                                         ? "At %s, the unit %s does not run, and"
@@ -155,7 +155,10 @@ final class HostFindings {
                                                 .formatted(host.address(), unit));
                             }
                         });
-        return problems;
+        if (facts.is("script-refuses")) {
+ problems.add("At %s, Nacos runs, but a stop that failed has left its start script replaced. Run there: mv %2$s/bin/startup-nacos.sh %2$s/bin/startup.sh".formatted(host.address(), host.home()));
+}
+return problems;
     }
 
     /** Whether the console of Nacos 3.x could not listen. */

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.tool.model.config.Release;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.RefusedException;
@@ -110,4 +111,7 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
             return false;
         }
     }
+
+@Override
+public Optional<String> md5(String address, ConfigKey config) throws IOException { return configs(address).read(config).map(read -> Release.md5Of(read.content())); }
 }

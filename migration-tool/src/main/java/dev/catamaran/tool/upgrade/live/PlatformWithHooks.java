@@ -64,4 +64,7 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     public List<String> bootProblems() throws IOException, InterruptedException {
         return platform.bootProblems();
     }
+
+@Override
+public Optional<String> targetRelease() { return platform.targetRelease(); }
 }

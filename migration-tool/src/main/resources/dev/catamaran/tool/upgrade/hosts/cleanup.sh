@@ -23,7 +23,7 @@ leftover_files() {
         elif [ "$file" != "$nacos2" ]; then
             # not the target's home, which may hold the only current data even while it is stopped
             echo "OLD_RELEASE $file"
-        file"; else echo "PROGRAMS $file"; fi
+        fi
     done
 }
 
@@ -38,16 +38,18 @@ references() {
 
 # Prints a line "leftover KIND used|unused MB PATH" for each.
 leftovers() {
-    local kind path use name text states=''
+    local kind path use name text states
     [ -n "$(pids_of nacos1; pids_of nacos2)" ] || fail "no Nacos runs in $home or $nacos2, so what it needs is unknown"
     [ -z "$(pids_of catamaran)" ] || fail "a member runs in $home. Finish the upgrade or roll it back, or stop a stray member"
     text=$(references)
-    [ "$unit" = none ] || states=$(boot)
+    states=$(boot)
     while IFS='= ' read -r name _ use; do
         name=${name#unit.}
         if [ "$name" != "${unit%.service}" ] && is_own_unit "$name"; then
             # no Nacos needs the companion, which a reboot may have started again
             [[ $use = active && $name = nacos* ]] && use=used || use=unused
+            # a server that was restarted by hand still needs its unit at the next boot
+            if [[ $name = nacos* && -n $(pids_of "${name%"$suffix"}") ]]; then use=used; fi
             echo "leftover UNITS $use 0 $UNITS/$name.service"
         fi
     done <<<"$states"

@@ -15,14 +15,18 @@ PARKED=bin/startup-nacos.sh
 
 # Prints why the Nacos with this process id cannot be replaced in place, if anything.
 in_place_obstacle() {
-    local file own properties
+    local file folder own properties
     own=$(unit_of "$1")
-    for file in bin conf target "$SCRIPT" conf/application.properties; do
-        as_user test -w "$home/$file" || { echo "$user cannot write $home/$file"; return; }
+    for file in "$SCRIPT" target/nacos-server.jar conf/{application.properties,nacos-logback.xml}; do
+        for folder in "$home/${file%/*}" "$(dirname "$(as_user readlink -m "$home/$file")")"; do
+            as_user test -w "$folder" || { echo "$user cannot write $folder"; return; }
+        done
     done
     if ! as_user grep -qzxF "BASE_DIR=$home" "/proc/$1/environ" ||
         ! grep -qzxF "$home/target/nacos-server.jar" "/proc/$1/cmdline"; then
         echo "Nacos was not started by $home/$SCRIPT from target/nacos-server.jar"
+    elif ! has_room target || ! has_room data; then
+        echo "the disk of $home/target or $home/data has no room for a copy of that folder and 200 MB"
     elif ! type flock cmp >/dev/null 2>&1; then
         echo "the host lacks flock or cmp"
     elif [ "$own" != none ]; then
@@ -30,6 +34,10 @@ in_place_obstacle() {
         [[ $properties =~ Type=(forking|oneshot) && $properties = *startup.sh* && $properties != *PIDFile=/* ]] ||
             echo "the unit $own has a PIDFile, is not of Type=forking, or does not run startup.sh"
     fi
+}
+
+has_room() {
+    (($(as_user df -Pm "$home/$1" | awk 'NR == 2 { print $4 }') > 200 + $(as_user du -smL "$home/$1" | cut -f1)))
 }
 
 has_stub() {
@@ -99,6 +107,7 @@ java_for() {
 # replace_file FROM TO
 replace_file() {
     local to
+    if cmp -s "$1" "$2"; then return; fi
     to=$(readlink -f "$2")
     (umask 077 && cat "$1" >"$to.new")
     chmod --reference="$([ -e "$to" ] && echo "$to" || echo "$1")" "$to.new"
@@ -124,7 +133,8 @@ copy_release() {
         mkdir -p "$2.new"/{bin,conf,target}
         printf '%s\n' "${files[@]}" >"$2.new/files"
         for file in "${files[@]}"; do [ ! -e "$file" ] || replace_file "$file" "$2.new/$file"; done
-        cp -r "$dir/nacos1" "$2.new"
+        # a later check would read the next server in their place
+        cp -rp "$dir"/{nacos1,settings.json,listen} "$2.new"
         sync "$2.new/files"
         mv "$2.new" "$2"
     fi
@@ -140,7 +150,7 @@ restore_release() {
     while read -r file; do
         if [ -e "$1/$file" ]; then replace_file "$1/$file" "$file"; else rm -f "$file"; fi
     done <"$1/files"
-    cp -r "$1/nacos1" "$dir"
+    cp -rp "$1"/{nacos1,settings.json,listen} "$dir"
     mv -T "$1" "$1.new"
     rm -r "$1.new"
 }
@@ -152,11 +162,12 @@ in_home() {
 # install_release RELEASE
 install_release() {
     local from runtime assignment
+    # a repetition begins with the operator's files again
+    in_home restore_release "$dir/before-$1"
     from=$(home_of "nacos-$1")
     runtime=$(java_for "$1")
     assignment="JAVA_HOME=\${JAVA_HOME:-'$runtime'}"
     if [[ $runtime = "$dir"/* ]]; then
-        as_user cp -rT "$runtime" "$home/java-17"
         assignment="JAVA_HOME='$home/java-17'"
     elif [ "$runtime" != "$(java_for 2)" ] || as_user grep -qE "^\s*(export )?JAVA_HOME=[\"']?/" "$home/$PARKED"; then
         assignment="JAVA_HOME='$runtime'"
@@ -201,11 +212,19 @@ start_earlier() {
 act_in_place() {
     case $1 in
     stop-nacos1 | stop-nacos2 | stop-old | stop-new)
-        if [[ $1 = stop-new && -n $(pids_of nacos1) ]] && ! has_stub && ! as_user test -d "$dir/before-$3"; then
+        if [[ $1 = stop-new ]] && ! has_stub && ! as_user test -d "$dir/before-$3"; then
             fail "$dir/before-$3 has been removed, so there is no release to return to"
         fi
         refuse_starts
         stop_nacos restarted "$unit"
+        ;;
+    boot)
+        if has_stub && [ -n "$(pids_of nacos1)" ]; then echo script-refuses=1; fi
+        boot
+        ;;
+    prove-nacos2)
+        if [[ $(java_for "$3") = "$dir"/* ]]; then as_user cp -rfT "$java" "$home/java-17"; fi
+        act "$@"
         ;;
     start-catamaran) start_member ;;
     stop-catamaran) stop_member ;;

@@ -236,6 +236,7 @@ starters() {
 # Prints the states of the operator's unit and of those that the driver wrote for this node.
 boot() {
     local file name state
+    [ "$unit" != none ] || return 0
     for file in "$unit" "$UNITS"/{catamaran,catamaran-companion,nacos2,nacos-[0-9]*}"$suffix".service; do
         name=$(basename "$file" .service)
         if { [ "$file" = "$unit" ] && has_unit "$name"; } || is_own_unit "$name"; then
@@ -313,7 +314,7 @@ settings() {
     if [ -n "$pid" ]; then
         save_process "$pid" "$dir/nacos1"
         # a member answers on every interface only if Nacos did
-        sockets 0A | awk '{ print ($1 ~ /^0+:/ ? "all" : "address"); exit }' | as_user tee "$dir/listen" >/dev/null
+        sockets 0A | awk 'NR == 1 { one = $1 !~ /^0+:/ } END { print (one ? "address" : "all") }' | as_user tee "$dir/listen" >/dev/null
     fi
     as_user env JAVA_HOME="$java" HOME="$dir" "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
         ${pid:+--pid "$pid"} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
