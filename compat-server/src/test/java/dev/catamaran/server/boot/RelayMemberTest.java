@@ -227,9 +227,18 @@ class RelayMemberTest {
         }
         assertThat(member.send("POST", path, "{\"writes\":\"companion\"}", "Authorization", root))
                 .isEqualTo(
-                        "200 {\"writes\":\"auto\",\"writesTo\":[\"" + upstream.address() + "\"],\"avoid\":\"\"}");
-assertThat(member.send("POST", path, "{\"writes\":\"auto\",\"avoid\":\"127.0.0.9:1\"}", "Authorization", root)).endsWith("\"avoid\":\"127.0.0.9:1\"}");
-}
+                        "200 {\"writes\":\"auto\",\"writesTo\":[\""
+                                + upstream.address()
+                                + "\"],\"avoid\":\"\"}");
+        assertThat(
+                        member.send(
+                                "POST",
+                                path,
+                                "{\"writes\":\"auto\",\"avoid\":\"127.0.0.9:1\"}",
+                                "Authorization",
+                                root))
+                .endsWith("\"avoid\":\"127.0.0.9:1\"}");
+    }
 
     @Test
     void streamsALargeAnswerAndLeadsRedirectsBackToItself() throws Exception {

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.companion;
 
-import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.LoginHints;
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.ClusterConf;
 import dev.catamaran.tool.model.Member;
@@ -125,11 +125,27 @@ record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
         }
     }
 
-/** The same with any edit of {@code application.properties} since the process was read. */
-MemberHome withCurrentFile() throws IOException {
- Path file = folder.toAbsolutePath().normalize().resolve("conf/application.properties");
- ProcessSettings.SettingsFile current = new ProcessSettings.SettingsFile(file.toString(), DatabaseSettings.entries(file), false);
- return database.process().map(read -> new ProcessSettings(read.version(), read.files().stream().map(one -> one.name().equals(current.name()) ? current : one).toList(), read.command(), read.environment()))
-  .map(edited -> new MemberHome(folder, DatabaseSettings.of(edited), members)).orElse(this);
-}
+    /** The same with any edit of {@code application.properties} since the process was read. */
+    MemberHome withCurrentFile() throws IOException {
+        Path file = folder.toAbsolutePath().normalize().resolve("conf/application.properties");
+        ProcessSettings.SettingsFile current =
+                new ProcessSettings.SettingsFile(
+                        file.toString(), DatabaseSettings.entries(file), false);
+        return database.process()
+                .map(
+                        read ->
+                                new ProcessSettings(
+                                        read.version(),
+                                        read.files().stream()
+                                                .map(
+                                                        one ->
+                                                                one.name().equals(current.name())
+                                                                        ? current
+                                                                        : one)
+                                                .toList(),
+                                        read.command(),
+                                        read.environment()))
+                .map(edited -> new MemberHome(folder, DatabaseSettings.of(edited), members))
+                .orElse(this);
+    }
 }

@@ -64,7 +64,9 @@ public final class SuccessorSettings {
             throws IOException, Refusal {
         try {
             MemberHome old = MemberHome.read(memberHome, environment);
-if (inPlace) { old = old.withCurrentFile(); }
+            if (inPlace) {
+                old = old.withCurrentFile();
+            }
             return write(
                     Distribution.read(distribution, old.database().direct()),
                     old,
@@ -93,10 +95,15 @@ if (inPlace) { old = old.withCurrentFile(); }
                 derived.forSuccessor(
                         DatabaseSettings.entries(Files.exists(original) ? original : file));
         List<String> notes = member.notes(derived, environment);
-if (inHome.isPresent()) {
- // the distribution's defaults would rename the files that a log shipper follows
- settings.keySet().removeIf(key -> key.matches("server\\.tomcat\\.accesslog\\.(rotate|file-date-format)") && !derived.carried().properties().containsKey(key));
-}
+        if (inHome.isPresent()) {
+            // the distribution's defaults would rename the files that a log shipper follows
+            settings.keySet()
+                    .removeIf(
+                            key ->
+                                    key.matches(
+                                                    "server\\.tomcat\\.accesslog\\.(rotate|file-date-format)")
+                                            && !derived.carried().properties().containsKey(key));
+        }
         settings.put("server.port", Integer.toString(address.port()));
         settings.put(
                 "server.tomcat.basedir",

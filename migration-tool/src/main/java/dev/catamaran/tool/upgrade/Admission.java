@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.function.Supplier;
 import dev.catamaran.tool.companion.Exposures;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Decides whether a run may begin, and with which steps. It changes no server. */
@@ -184,10 +184,13 @@ public final class Admission {
     }
 
     /** The progress with which a rollback begins or goes on. */
-    public JobProgress rollback() throws StepFailedException { return rollback(Optional::empty); }
+    public JobProgress rollback() throws StepFailedException {
+        return rollback(Optional::empty);
+    }
 
-/** The same, given the release of a single server that no longer starts after its upgrade. */
-public JobProgress rollback(Supplier<Optional<String>> targetRelease) throws StepFailedException {
+    /** The same, given the release of a single server that no longer starts after its upgrade. */
+    public JobProgress rollback(Supplier<Optional<String>> targetRelease)
+            throws StepFailedException {
         refuseOtherDrivers();
         refuseUnfinishedRestart();
         Optional<JobProgress> resumed = resumed();
@@ -215,16 +218,25 @@ public JobProgress rollback(Supplier<Optional<String>> targetRelease) throws Ste
                 .orElse(back);
     }
 
-    private JobProgress swapBack(ClusterState cluster, Optional<String> replacing, Supplier<Optional<String>> targetRelease)
+    private JobProgress swapBack(
+            ClusterState cluster,
+            Optional<String> replacing,
+            Supplier<Optional<String>> targetRelease)
             throws StepFailedException {
         Optional<JobProgress> job = unfinished.map(Unfinished::progress);
         List<Step> steps;
         Optional<String> first;
         if (observer.file().way() == Way.SINGLE) {
             NodeState server = cluster.nodes().get(0);
-            Optional<String> known = job.map(JobProgress::target).or(() -> server.runs(Software.NONE) ? targetRelease.get() : Optional.empty());
-String target = known.orElse(server.version());
-if (server.release().isEmpty() && known.isEmpty()) {
+            Optional<String> known =
+                    job.map(JobProgress::target)
+                            .or(
+                                    () ->
+                                            server.runs(Software.NONE)
+                                                    ? targetRelease.get()
+                                                    : Optional.empty());
+            String target = known.orElse(server.version());
+            if (server.release().isEmpty() && known.isEmpty()) {
                 throw new StepFailedException(
                         "the rollback cannot begin: "
                                 + String.join("; ", server.problems())

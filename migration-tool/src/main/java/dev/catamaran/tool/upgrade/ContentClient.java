@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.Optional;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reads what the servers hold in their config database. It changes nothing. */
@@ -18,9 +18,9 @@ public interface ContentClient {
     Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException;
 
     /** The MD5 of a config's stored content. */
-Optional<String> md5(String address, ConfigKey config) throws IOException;
+    Optional<String> md5(String address, ConfigKey config) throws IOException;
 
-/** The newest entries of a config's history. */
+    /** The newest entries of a config's history. */
     List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) throws IOException;
 
     /** Whether the user nacos can log in with the password nacos. */

@@ -79,14 +79,18 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
     }
 
     /** Whether a server lacks content that this job has seen; false if that cannot be told. */
-boolean findsLoss(String node) {
- try {
-  Optional<Content> saved = job.store().content();
-  return !accepted && saved.isPresent() && !compare(saved.get(), node).differences().isEmpty();
- } catch (IOException unreadable) { return false; }
-}
+    boolean findsLoss(String node) {
+        try {
+            Optional<Content> saved = job.store().content();
+            return !accepted
+                    && saved.isPresent()
+                    && !compare(saved.get(), node).differences().isEmpty();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
 
-private record Comparison(Content now, Set<String> differences) {}
+    private record Comparison(Content now, Set<String> differences) {}
 
     /** A deletion between two pages hides another config, so a difference must show twice. */
     private Comparison compare(Content before, String node) throws IOException {
@@ -100,24 +104,30 @@ private record Comparison(Content now, Set<String> differences) {}
     }
 
     private Comparison compareOnce(Content before, String node) throws IOException {
-// the last chance before the first new server converts them
-boolean looksForNewBetas = step.kind() == Step.Kind.PROVE || step.kind() == Step.Kind.FINALIZED;
+        // the last chance before the first new server converts them
+        boolean looksForNewBetas =
+                step.kind() == Step.Kind.PROVE || step.kind() == Step.Kind.FINALIZED;
         Content now =
                 client().read(
                                 node,
-                                config -> looksForNewBetas || before.md5(
-                                                        new ContentKey(
-                                                                ContentKey.Type.BETA,
-                                                                config.indexKey()),
-                                                        mergesPublic())
-                                                .isPresent());
+                                config ->
+                                        looksForNewBetas
+                                                || before.md5(
+                                                                new ContentKey(
+                                                                        ContentKey.Type.BETA,
+                                                                        config.indexKey()),
+                                                                mergesPublic())
+                                                        .isPresent());
         if (mergesPublic()) {
- // Nacos 3.x lists the column md5, which is stale after an import by SQL
- for (ContentKey key : before.differingIn(now, true)) {
-  if (now.items().containsKey(key)) { client().md5(node, key.config().orElseThrow()).ifPresent(md5 -> now.items().put(key, md5)); }
- }
-}
-Set<String> differences = new TreeSet<>();
+            // Nacos 3.x lists the column md5, which is stale after an import by SQL
+            for (ContentKey key : before.differingIn(now, true)) {
+                if (now.items().containsKey(key)) {
+                    client().md5(node, key.config().orElseThrow())
+                            .ifPresent(md5 -> now.items().put(key, md5));
+                }
+            }
+        }
+        Set<String> differences = new TreeSet<>();
         for (ContentKey key :
                 before.differingIn(now, mergesPublic()).stream()
                         .sorted(Comparator.comparing(ContentKey::encoded))
@@ -134,17 +144,29 @@ Set<String> differences = new TreeSet<>();
     private boolean wasPublished(ContentKey key, boolean missing, Content before, String node)
             throws IOException {
         ConfigKey config = key.config().orElseThrow();
-        // 2.x and 3.x file this namespace's history under different ids, and each shows only its own
-boolean splitHistory = step.crossesTo3x() && Content.isInMergedNamespace(config);
-if (splitHistory && !missing && step.kind() == Step.Kind.LAST_ROLL) {
- observer.log().accept("  warning: " + key + " has changed, and no server of 2.x is left to confirm a publish");
- return true;
-}
-boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
-for (String server : splitHistory ? observer.file().addresses() : List.of(node)) {
- if (client().history(server, config).stream().anyMatch(change -> change.id() > before.historyId() && (change.deletesConfig() || !needsDelete))) { return true; }
-}
-return false;
+        // 2.x and 3.x file this namespace's history under different ids, and each shows only its
+        // own
+        boolean splitHistory = step.crossesTo3x() && Content.isInMergedNamespace(config);
+        if (splitHistory && !missing && step.kind() == Step.Kind.LAST_ROLL) {
+            observer.log()
+                    .accept(
+                            "  warning: "
+                                    + key
+                                    + " has changed, and no server of 2.x is left to confirm a"
+                                    + " publish");
+            return true;
+        }
+        boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
+        for (String server : splitHistory ? observer.file().addresses() : List.of(node)) {
+            if (client().history(server, config).stream()
+                    .anyMatch(
+                            change ->
+                                    change.id() > before.historyId()
+                                            && (change.deletesConfig() || !needsDelete))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** An undo helps only if another server still has the content. */

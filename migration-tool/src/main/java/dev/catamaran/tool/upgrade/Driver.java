@@ -366,7 +366,8 @@ public final class Driver {
                 return gate.pass(step, allowedMissing) + moved;
             }
             case RESTART -> new RestartStep(observer, job, gate, watcher, sequence, step).run();
-            case RESTORE -> new Restoration(observer, job, gate, watcher, sequence.fence(), step).run();
+            case RESTORE ->
+                    new Restoration(observer, job, gate, watcher, sequence.fence(), step).run();
             // no gate: a cluster that would fail one is the reason to roll back
             case BACK_TO_MIRRORING -> {
                 phases.moveTo(Phase.MIRRORING, Phase.LEGACY);

@@ -66,9 +66,11 @@ public interface Platform {
     }
 
     /** The release that the file upgrades to, where that can be told without a server. */
-default Optional<String> targetRelease() { return Optional.empty(); }
+    default Optional<String> targetRelease() {
+        return Optional.empty();
+    }
 
-default TrafficControl traffic() {
+    default TrafficControl traffic() {
         return TrafficControl.NONE;
     }
 

@@ -21,7 +21,13 @@ import java.util.stream.Collectors;
  * and a leader that lacks the last writes undoes them. So the leader stops last, and every home
  * gets its records before any server starts.
  */
-record Restoration(Observer observer, RunningJob job, Gate gate, Watcher watcher, ClientFence fence, Step step) {
+record Restoration(
+        Observer observer,
+        RunningJob job,
+        Gate gate,
+        Watcher watcher,
+        ClientFence fence,
+        Step step) {
 
     private static final String SOURCE = "source";
     private static final String STOPPED = "all stopped";
@@ -62,7 +68,7 @@ record Restoration(Observer observer, RunningJob job, Gate gate, Watcher watcher
         gate.canaries().check();
         if (fenced) {
             refill(nodes.get(0), ephemeral);
-watcher.forgetAbsences();
+            watcher.forgetAbsences();
         }
         for (String node : nodes) {
             fence.open(node);

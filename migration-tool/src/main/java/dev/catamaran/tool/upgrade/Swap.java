@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -36,10 +36,12 @@ record Swap(
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
 
-    /** Marks that the database of a single server must not replace the one from before its upgrade. */
-private static final String LOST_CONTENT = "lost content";
+    /**
+     * Marks that the database of a single server must not replace the one from before its upgrade.
+     */
+    private static final String LOST_CONTENT = "lost content";
 
-private ManagedServer old() {
+    private ManagedServer old() {
         String release = job.mark(JobProgress.FROM).orElse(step.from());
         return new ManagedServer(
                 release.isEmpty() ? "the old server" : "Nacos " + release,
@@ -103,11 +105,20 @@ private ManagedServer old() {
         if (!coming().runs().test(now)) {
             job.once(CommandName.BEFORE_NODE, node);
             if (isSingle() && job.mark(STOPPED_AT).isEmpty()) {
-                if (!step.swapsForward() && new ContentGate(observer, job, step, gate.accepted().contains(Content.CHANGED)).findsLoss(node)) {
- observer.log().accept("  %s has lost content, so a Derby database returns as it was before the upgrade".formatted(next().title()));
- job.setMark(LOST_CONTENT, "yes");
-}
-saveRecords(node);
+                if (!step.swapsForward()
+                        && new ContentGate(
+                                        observer,
+                                        job,
+                                        step,
+                                        gate.accepted().contains(Content.CHANGED))
+                                .findsLoss(node)) {
+                    observer.log()
+                            .accept(
+                                    "  %s has lost content, so a Derby database returns as it was before the upgrade"
+                                            .formatted(next().title()));
+                    job.setMark(LOST_CONTENT, "yes");
+                }
+                saveRecords(node);
                 job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
             }
             sequence.stop(leaving(), node);
@@ -205,10 +216,15 @@ saveRecords(node);
                     .saveCarried(
                             step.swapsForward()
                                     ? observer.inventory(node).records()
-                                    : observer.retry("the records of " + node, Duration.ofSeconds(10), () -> observer.cluster().inventory(node)).records(),
+                                    : observer.retry(
+                                                    "the records of " + node,
+                                                    Duration.ofSeconds(10),
+                                                    () -> observer.cluster().inventory(node))
+                                            .records(),
                             node);
             job.setMark(CARRYING, "yes");
-        } catch (StepFailedException unreadable) { if (step.swapsForward()) {
+        } catch (StepFailedException unreadable) {
+            if (step.swapsForward()) {
                 throw unreadable;
             }
             observer.log()

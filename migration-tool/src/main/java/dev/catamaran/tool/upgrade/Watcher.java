@@ -118,12 +118,12 @@ final class Watcher implements Observer.Alarm {
     }
 
     /** For instances that were missing only while no client could reach any server. */
-synchronized void forgetAbsences() {
- absences = Absences.NONE;
- returnedInStep.clear();
-}
+    synchronized void forgetAbsences() {
+        absences = Absences.NONE;
+        returnedInStep.clear();
+    }
 
-void unfollow() {
+    void unfollow() {
         started = null;
     }
 

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.companion;
 
-import java.nio.file.StandardOpenOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -157,20 +157,39 @@ class SettingsReportTest {
     }
 
     @Test
-void inPlaceAVariableOfTheUnitStaysOutOfTheFileAndLogsKeepTheirNames() throws Exception {
- ProcessSettings process = process("# mine\ndb.password.0=${OF_UNIT}\ndb.user.0=${OF_SCRIPT}\n", "", "OF_UNIT=from-unit\0OF_SCRIPT=from-script");
- Files.writeString(Files.createDirectories(home().resolve("bin")).resolve("startup.sh"), "export OF_SCRIPT=from-script");
-Files.writeString(home().resolve("conf/application.properties"), "\nadded.in.the.soak=1\n", StandardOpenOption.APPEND);
- Path saved = Files.write(folder.resolve("saved.json"), process.toJson());
- Path nacos = CompanionFiles.distribution(folder, "2.5.1");
- Path file = Files.writeString(nacos.resolve("conf/application.properties"), "server.tomcat.accesslog.file-date-format=HH");
+    void inPlaceAVariableOfTheUnitStaysOutOfTheFileAndLogsKeepTheirNames() throws Exception {
+        ProcessSettings process =
+                process(
+                        "# mine\ndb.password.0=${OF_UNIT}\ndb.user.0=${OF_SCRIPT}\n",
+                        "",
+                        "OF_UNIT=from-unit\0OF_SCRIPT=from-script");
+        Files.writeString(
+                Files.createDirectories(home().resolve("bin")).resolve("startup.sh"),
+                "export OF_SCRIPT=from-script");
+        Files.writeString(
+                home().resolve("conf/application.properties"),
+                "\nadded.in.the.soak=1\n",
+                StandardOpenOption.APPEND);
+        Path saved = Files.write(folder.resolve("saved.json"), process.toJson());
+        Path nacos = CompanionFiles.distribution(folder, "2.5.1");
+        Path file =
+                Files.writeString(
+                        nacos.resolve("conf/application.properties"),
+                        "server.tomcat.accesslog.file-date-format=HH");
 
- SuccessorSettings.write(nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()), true);
+        SuccessorSettings.write(
+                nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()), true);
 
- assertThat(file).content().contains("# mine\ndb.password.0=${OF_UNIT}\n", "\ndb.user.0=from-script\n", "\nadded.in.the.soak=1\n").doesNotContain("from-unit", "file-date-format");
-}
+        assertThat(file)
+                .content()
+                .contains(
+                        "# mine\ndb.password.0=${OF_UNIT}\n",
+                        "\ndb.user.0=from-script\n",
+                        "\nadded.in.the.soak=1\n")
+                .doesNotContain("from-unit", "file-date-format");
+    }
 
-@Test
+    @Test
     void nacos2GetsWhatTheProcessHad() throws Exception {
         ProcessSettings process =
                 process(

@@ -87,24 +87,30 @@ class ContentGateTest {
     }
 
     @Test
-void aSingleServerThatLostContentDoesNotSpoilItsOldDatabase() {
- Simulation single = SwapTest.single(1);
- single.cluster.content.isOnEmptyDatabase = server -> server.version.equals("2.5.1");
- assertThat(single.upgrade().message()).contains("quiet.yaml is missing");
- assertThat(single.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
- assertThat(single.cluster.commands).noneMatch(command -> command.startsWith("return-derby"));
-}
+    void aSingleServerThatLostContentDoesNotSpoilItsOldDatabase() {
+        Simulation single = SwapTest.single(1);
+        single.cluster.content.isOnEmptyDatabase = server -> server.version.equals("2.5.1");
+        assertThat(single.upgrade().message()).contains("quiet.yaml is missing");
+        assertThat(single.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
+        assertThat(single.cluster.commands)
+                .noneMatch(command -> command.startsWith("return-derby"));
+    }
 
-@Test
-void aStaleCopyOfTheDefaultNamespaceAtNacos3IsFound() {
- Simulation roll = SwapTest.cluster(1, "2.5.1", "3.0.3");
- ContentKey key = ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "copied"));
- roll.cluster.content.publish(key, "current");
- roll.cluster.hook = what -> { if (what.startsWith("after start-new")) { roll.cluster.content.items.put(key, "stale"); } };
- assertThat(roll.upgrade().message()).contains("copied has another MD5");
-}
+    @Test
+    void aStaleCopyOfTheDefaultNamespaceAtNacos3IsFound() {
+        Simulation roll = SwapTest.cluster(1, "2.5.1", "3.0.3");
+        ContentKey key = ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "copied"));
+        roll.cluster.content.publish(key, "current");
+        roll.cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-new")) {
+                        roll.cluster.content.items.put(key, "stale");
+                    }
+                };
+        assertThat(roll.upgrade().message()).contains("copied has another MD5");
+    }
 
-@Test
+    @Test
     void unreadableContentIsNeverTakenForEqual() {
         database.unreadable = true;
         assertThat(run.upgrade().message()).contains("content-unreadable", "403");

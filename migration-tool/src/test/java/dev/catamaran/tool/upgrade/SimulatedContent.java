@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.Optional;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -81,6 +81,9 @@ final class SimulatedContent implements ContentClient {
         return items.containsKey(new ContentKey(ContentKey.Type.USER, "nacos"));
     }
 
-@Override
-public Optional<String> md5(String address, ConfigKey config) { return Optional.ofNullable(items.get(new ContentKey(ContentKey.Type.CONFIG, config.indexKey()))); }
+    @Override
+    public Optional<String> md5(String address, ConfigKey config) {
+        return Optional.ofNullable(
+                items.get(new ContentKey(ContentKey.Type.CONFIG, config.indexKey())));
+    }
 }

@@ -43,7 +43,7 @@ public final class Simulation implements JobStore {
 
     Optional<String> until = Optional.empty();
     Optional<String> targetRelease = Optional.empty();
-boolean confirms = true;
+    boolean confirms = true;
     boolean acceptMissing;
     boolean takeOver;
     boolean journalIsBroken;

@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Baseline;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
@@ -12,6 +10,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -20,6 +19,7 @@ import dev.catamaran.tool.upgrade.plan.Stores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -292,16 +292,15 @@ class SwapTest {
         assertThat(simulation.cluster.changes).isZero();
     }
 
-
-@Test
-void aSingleServerThatNoLongerStartsAfterItsJobCanReturn() {
- Simulation run = single(1);
- run.upgrade();
- run.cluster.machines.get(0).process = Software.NONE;
- run.targetRelease = Optional.of("2.5.1");
-// the rollback is a new job, with a folder of its own
-run.saveBaseline(Baseline.EMPTY);
- assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
- assertThat(run.cluster.machines.get(0).process).isEqualTo(Software.NACOS_1);
-}
+    @Test
+    void aSingleServerThatNoLongerStartsAfterItsJobCanReturn() {
+        Simulation run = single(1);
+        run.upgrade();
+        run.cluster.machines.get(0).process = Software.NONE;
+        run.targetRelease = Optional.of("2.5.1");
+        // the rollback is a new job, with a folder of its own
+        run.saveBaseline(Baseline.EMPTY);
+        assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
+        assertThat(run.cluster.machines.get(0).process).isEqualTo(Software.NACOS_1);
+    }
 }

@@ -159,7 +159,9 @@ final class UpgradeRun {
                     switch (goal) {
                         case UPGRADE ->
                                 admission.upgrade(session.platformForCheck(), common.accepted());
-                        case ROLLBACK -> admission.rollback(() -> session.platformForCheck().targetRelease());
+                        case ROLLBACK ->
+                                admission.rollback(
+                                        () -> session.platformForCheck().targetRelease());
                         case RESTART -> admission.restart(session.platformForCheck());
                     };
             List<Step> steps = steps(progress, verb);

@@ -138,7 +138,8 @@ final class HostFindings {
                         (key, states) -> {
                             String unit = key.replaceFirst("^unit\\.", "");
                             boolean enabled = states.startsWith("enabled ");
-                            // an operator may start Nacos by hand on purpose, and in place their unit is always right
+                            // an operator may start Nacos by hand on purpose, and in place their
+                            // unit is always right
                             boolean isOperators =
                                     unit.equals(host.unit().replaceFirst("\\.service$", ""));
                             if (!unit.equals(key)
@@ -156,9 +157,11 @@ final class HostFindings {
                             }
                         });
         if (facts.is("script-refuses")) {
- problems.add("At %s, Nacos runs, but a stop that failed has left its start script replaced. Run there: mv %2$s/bin/startup-nacos.sh %2$s/bin/startup.sh".formatted(host.address(), host.home()));
-}
-return problems;
+            problems.add(
+                    "At %s, Nacos runs, but a stop that failed has left its start script replaced. Run there: mv %2$s/bin/startup-nacos.sh %2$s/bin/startup.sh"
+                            .formatted(host.address(), host.home()));
+        }
+        return problems;
     }
 
     /** Whether the console of Nacos 3.x could not listen. */

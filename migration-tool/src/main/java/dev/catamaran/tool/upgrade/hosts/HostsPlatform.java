@@ -177,10 +177,12 @@ public final class HostsPlatform implements Platform {
     public List<String> bootProblems() throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
         for (Hosts.Host host : hosts.machines()) {
-            if (hosts.inPlace() || !host.unit().equals(Hosts.NONE)) { Output output = at(host.address()).ask("boot");
+            if (hosts.inPlace() || !host.unit().equals(Hosts.NONE)) {
+                Output output = at(host.address()).ask("boot");
                 problems.addAll(
                         output.exitCode() == 0
-                                ? HostFindings.ofBoot(host, Facts.parse(output.out()), hosts.inPlace())
+                                ? HostFindings.ofBoot(
+                                        host, Facts.parse(output.out()), hosts.inPlace())
                                 : List.of(
                                         "The units of %s cannot be read: %s"
                                                 .formatted(host.address(), output.error())));
@@ -190,9 +192,16 @@ public final class HostsPlatform implements Platform {
     }
 
     @Override
-public Optional<String> targetRelease() { return hosts.inPlace() ? Nacos2Archive.release(processes.directory().resolve(hosts.nacos2Archive()), false, new ArrayList<>()) : Optional.empty(); }
+    public Optional<String> targetRelease() {
+        return hosts.inPlace()
+                ? Nacos2Archive.release(
+                        processes.directory().resolve(hosts.nacos2Archive()),
+                        false,
+                        new ArrayList<>())
+                : Optional.empty();
+    }
 
-@Override
+    @Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
         left.add(

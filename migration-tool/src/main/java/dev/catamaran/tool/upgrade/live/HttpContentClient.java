@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.model.config.Release;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.RefusedException;
@@ -10,6 +9,7 @@ import dev.catamaran.tool.live.nacos.ConfigPages;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.model.config.Release;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.plan.Content;
@@ -112,6 +112,8 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
         }
     }
 
-@Override
-public Optional<String> md5(String address, ConfigKey config) throws IOException { return configs(address).read(config).map(read -> Release.md5Of(read.content())); }
+    @Override
+    public Optional<String> md5(String address, ConfigKey config) throws IOException {
+        return configs(address).read(config).map(read -> Release.md5Of(read.content()));
+    }
 }

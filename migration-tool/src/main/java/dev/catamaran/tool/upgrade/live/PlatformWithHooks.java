@@ -65,6 +65,8 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
         return platform.bootProblems();
     }
 
-@Override
-public Optional<String> targetRelease() { return platform.targetRelease(); }
+    @Override
+    public Optional<String> targetRelease() {
+        return platform.targetRelease();
+    }
 }

@@ -124,7 +124,8 @@ public record Step(Kind kind, int number, String from, String to) {
     /** Whether it changes the config database, or lets another release use it. */
     public boolean endangersContent() {
         return commands().contains(CommandName.BEFORE_NODE)
-                || Set.of(Kind.SCHEMA, Kind.PROVE, Kind.FINALIZED, Kind.RESTORE, Kind.COMPARE).contains(kind);
+                || Set.of(Kind.SCHEMA, Kind.PROVE, Kind.FINALIZED, Kind.RESTORE, Kind.COMPARE)
+                        .contains(kind);
     }
 
     /** Whether its earlier release is of 2.x, and its later one of 3.x. */

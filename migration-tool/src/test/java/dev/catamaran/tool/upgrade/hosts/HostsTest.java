@@ -221,17 +221,25 @@ class HostsTest {
     void aRebootMustStartWhatRunsAndNothingElse() throws Exception {
         Facts units =
                 Facts.parse(
-                        """
+"""
 unit.nacos=disabled active
 unit.catamaran=enabled inactive
 unit.nacos2=disabled active
 unit.nacos-2.5.1=disabled failed
 script-refuses=1
 """);
-        assertThat(HostFindings.ofBoot(first(text(HEALTHY)), Facts.parse("unit.nacos=enabled inactive"), true)).isEmpty();
-assertThat(HostFindings.ofBoot(first(text(HEALTHY)), units, false))
+        assertThat(
+                        HostFindings.ofBoot(
+                                first(text(HEALTHY)),
+                                Facts.parse("unit.nacos=enabled inactive"),
+                                true))
+                .isEmpty();
+        assertThat(HostFindings.ofBoot(first(text(HEALTHY)), units, false))
                 .map(problem -> problem.replaceFirst(".*: ", ""))
-                .containsExactly("systemctl disable catamaran", "systemctl enable nacos2", "mv /opt/nacos/bin/startup-nacos.sh /opt/nacos/bin/startup.sh");
+                .containsExactly(
+                        "systemctl disable catamaran",
+                        "systemctl enable nacos2",
+                        "mv /opt/nacos/bin/startup-nacos.sh /opt/nacos/bin/startup.sh");
     }
 
     @ParameterizedTest

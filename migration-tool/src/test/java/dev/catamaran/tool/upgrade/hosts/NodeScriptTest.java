@@ -253,24 +253,28 @@ class NodeScriptTest {
     }
 
     @Test
-void aStartScriptThatWouldNotBringNacosBackIsReported() throws Exception {
- startBareHome();
- assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
- prepare(IN_PLACE + action("stop-catamaran"));
- assertThat(bash(IN_PLACE + action("boot")).out()).contains("script-refuses=1");
-}
+    void aStartScriptThatWouldNotBringNacosBackIsReported() throws Exception {
+        startBareHome();
+        assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
+        prepare(IN_PLACE + action("stop-catamaran"));
+        assertThat(bash(IN_PLACE + action("boot")).out()).contains("script-refuses=1");
+    }
 
-@Test
-void aFileThatCannotBeReplacedDoesNotKeepTheOldReleaseFromReturning() throws Exception {
- startBareHome();
- inPlace("stop-old");
- assertThat(bash(IN_PLACE + "chmod 500 etc; " + action("prepare-new 2.0.3 2.5.1")).exitCode()).isOne();
- inPlace("stop-new", "start-old");
- assertStarts("old given", "old given");
- assertThat(bash(IN_PLACE + action("facts") + "; chmod 700 etc").out()).contains("cannot write " + root.toRealPath() + "/etc");
-}
+    @Test
+    void aFileThatCannotBeReplacedDoesNotKeepTheOldReleaseFromReturning() throws Exception {
+        startBareHome();
+        inPlace("stop-old");
+        assertThat(
+                        bash(IN_PLACE + "chmod 500 etc; " + action("prepare-new 2.0.3 2.5.1"))
+                                .exitCode())
+                .isOne();
+        inPlace("stop-new", "start-old");
+        assertStarts("old given", "old given");
+        assertThat(bash(IN_PLACE + action("facts") + "; chmod 700 etc").out())
+                .contains("cannot write " + root.toRealPath() + "/etc");
+    }
 
-@Test
+    @Test
     void cleanupRemovesAStrayUnitAndNothingThatIsUsedOrForeign() throws Exception {
         prepare(
                 BARE_HOME.replace("jdk", "upgrade/java")
