@@ -118,6 +118,8 @@ start_mysql() {
     ln -s "$mysql" "$dir/mysql/home"
     local server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir="$dir/mysql/data"
         --log-error="$dir/logs/mysql.log" --performance-schema=OFF --skip-log-bin)
+    # a relocated MySQL does not find the texts of its errors by itself
+    server+=(--lc-messages-dir="$(dirname "$(find "$mysql/share" -type d -name english -print -quit)")")
     "${server[@]}" --initialize-insecure
     TZ=UTC run setsid -f "${server[@]}" --bind-address=$NET.1 --loose-mysqlx=OFF --skip-name-resolve \
         --socket="/run/$name.sock" --pid-file="$dir/mysql/pid" </dev/null >/dev/null 2>&1

@@ -66,7 +66,20 @@ allow_nacos() {
     if has_stub; then as_user mv "$home/$PARKED" "$home/$SCRIPT"; fi
 }
 
+# If a new server fails to start, Restart= would also restart the units that require this one. So that
+# is suspended until a server listens, by a transient unit that needs no driver.
+suspend_restarts() {
+    local drop_in listens
+    [[ $(systemctl show -p RequiredBy -p ConsistsOf "$unit") = *.service* ]] || return 0
+    drop_in=$(add_drop_in starting Restart=no)
+    listens="grep -qsE ':$(printf %04X "$port") 0+:0000 0A' /proc/net/tcp /proc/net/tcp6"
+    as_root systemd-run /bin/bash -c \
+        "for _ in {1..600}; do $listens && break; sleep 1; done; rm -f $drop_in; systemctl daemon-reload" ||
+        { as_root rm "$drop_in" && as_root systemctl daemon-reload; }
+}
+
 start_unit() {
+    suspend_restarts
     as_root systemctl reset-failed "$unit" 2>/dev/null || true
     as_root systemctl start "$unit" || fail "$(server_log "$1")"
 }

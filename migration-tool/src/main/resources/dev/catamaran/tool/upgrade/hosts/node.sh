@@ -489,14 +489,19 @@ start_nacos1() {
     start_saved nacos1
 }
 
+# add_drop_in NAME LINE: overrides the operator's unit, at most until a reboot. Prints the file.
+add_drop_in() {
+    local file=${system_root:-}/run/systemd/system/${unit%.service}.service.d/catamaran-$1.conf
+    printf '[Service]\n%s\n' "$2" | as_root sh -ec 'umask 022; mkdir -p "${0%/*}"; cat >"$0"' "$file" &&
+        as_root systemctl daemon-reload && echo "$file"
+}
+
 # Without a unit, the saved command line is the only record of the options that a server was given.
 # $variable, if set, is a NAME=VALUE for this start alone.
 start_saved() {
-    local status=0 drop_in=${system_root:-}/run/systemd/system/${unit%.service}.service.d/catamaran.conf
+    local status=0 drop_in
     if [ "$unit" != none ] && [ -n "${variable:-}" ]; then
-        printf '[Service]\nEnvironment=%s\n' "$variable" |
-            as_root sh -ec 'umask 022; mkdir -p "${0%/*}"; cat >"$0"' "$drop_in"
-        as_root systemctl daemon-reload
+        drop_in=$(add_drop_in variable "Environment=$variable")
         as_root systemctl start "$unit" || status=$?
         as_root rm "$drop_in"
         as_root systemctl daemon-reload
