@@ -118,7 +118,7 @@ public record EditExpiry(LiveServer server) {
         }
     }
 
-    private static void requireSuccess(JsonNode response) throws IOException {
+    static void requireSuccess(JsonNode response) throws IOException {
         if (response.path("resultCode").asInt(0) != 200) {
             throw new IOException(
                     "a gRPC request was refused: " + response.path("message").asString(""));

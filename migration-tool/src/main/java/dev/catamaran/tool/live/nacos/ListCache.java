@@ -26,7 +26,7 @@ public record ListCache(LiveServer server) {
                     services,
                     PARALLEL,
                     service -> {
-                        subscribe(connection, service, true);
+                        EditExpiry.requireSuccess(subscribe(connection, service, true));
                         // the push is built half a second later, and then has no receiver whose
                         // silence the server would log
                         return subscribe(connection, service, false);

@@ -212,7 +212,7 @@ public final class HostsPlatform implements Platform {
                         + " has left on the nodes.");
         if (hosts.inPlace()) {
             left.add(
-                    "Each server runs in %s, and is started as before. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'."
+                    "The home stays %s. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'."
                             .formatted(each(Hosts.Host::home), each(Hosts.Host::dir)));
             return left;
         }
