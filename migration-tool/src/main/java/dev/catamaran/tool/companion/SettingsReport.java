@@ -79,13 +79,13 @@ public record SettingsReport(
             if (read.process().isPresent()) {
                 ProcessSettings process = read.process().get();
                 findings.addAll(SettingsChecks.ofProcess(process, logins));
-                LoginChanges.ldap(process)
+                LdapCompatibility.ldap(process)
                         .ifPresent(
                                 lost -> {
                                     settings.removeIf(one -> one.key().equals(lost.key()));
                                     settings.add(lost);
                                 });
-                notes.addAll(Exposures.of(read, derived, logins));
+                notes.addAll(SecurityNotes.of(read, derived, logins));
                 SettingsChecks.legacyConsoleLogin(properties, logins)
                         .filter(lost -> !read.direct() || read.nacos1())
                         .ifPresent(settings::add);

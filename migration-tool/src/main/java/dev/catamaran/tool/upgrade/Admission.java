@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.companion.Exposures;
+import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -84,7 +84,7 @@ public final class Admission {
                                 cluster, way, result, way == Way.ROLLING && writesTwice());
         String exposures =
                 result.notes().stream()
-                        .filter(note -> note.contains(Exposures.PREFIX))
+                        .filter(note -> note.contains(SecurityNotes.PREFIX))
                         .collect(Collectors.joining("\n"));
         return JobProgress.of(false, steps, paused())
                 .withMarks(marks -> marks.put(EXPOSURES, exposures));

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.companion.LoginChanges;
+import dev.catamaran.tool.companion.LdapCompatibility;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -55,7 +55,7 @@ final class StoreCheck {
     Set<String> dispensable() {
         Set<String> keys = new HashSet<>(accepted);
         before.filter(content -> !content.mayHaveLdapUsers())
-                .ifPresent(content -> keys.add(LoginChanges.LDAP_PATTERN));
+                .ifPresent(content -> keys.add(LdapCompatibility.LDAP_PATTERN));
         return keys;
     }
 

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.companion.Exposures;
+import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -128,7 +128,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                             .content()
                             .takesDefaultPassword(observer.file().addresses().get(0))
                     ? List.of(
-                            Exposures.PREFIX
+                            SecurityNotes.PREFIX
                                     + "the user nacos has the default password. Change it in the"
                                     + " console, and in the applications that use it.")
                     : List.of();

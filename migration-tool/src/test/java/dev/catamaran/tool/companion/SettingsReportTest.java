@@ -138,7 +138,9 @@ class SettingsReportTest {
                                         one ->
                                                 one.needsAccept()
                                                         && one.key()
-                                                                .equals(LoginChanges.LDAP_PATTERN)))
+                                                                .equals(
+                                                                        LdapCompatibility
+                                                                                .LDAP_PATTERN)))
                 .isEqualTo(lost);
     }
 
@@ -330,7 +332,7 @@ class SettingsReportTest {
 
         assertThat(open.findings()).isEmpty();
         assertThat(open.notes())
-                .filteredOn(note -> !note.startsWith(Exposures.PREFIX))
+                .filteredOn(note -> !note.startsWith(SecurityNotes.PREFIX))
                 .singleElement()
                 .asString()
                 .contains("was changed");

@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade;
 import static dev.catamaran.tool.upgrade.SwapTest.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.companion.LoginChanges;
+import dev.catamaran.tool.companion.LdapCompatibility;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
@@ -152,7 +152,7 @@ class ContentGateTest {
         StoreCheck check = new StoreCheck(run.observer(), Set.of());
         assertThat(check.dispensable()).isEmpty();
         check.begin();
-        assertThat(check.dispensable()).containsExactly(LoginChanges.LDAP_PATTERN);
+        assertThat(check.dispensable()).containsExactly(LdapCompatibility.LDAP_PATTERN);
         database.items.put(new ContentKey(ContentKey.Type.USER, "LDAP_ann"), "");
         check.begin();
         assertThat(check.dispensable()).isEmpty();

@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.catamaran.tool.companion.Exposures;
+import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -53,7 +53,7 @@ record NodeSettings(
                                                                                     other.notes
                                                                                             .contains(
                                                                                                     note))
-                                                            && note.startsWith(Exposures.PREFIX)
+                                                            && note.startsWith(SecurityNotes.PREFIX)
                                                     ? note
                                                     : address + ": " + note));
                     for (Setting setting : node.settings) {

@@ -110,7 +110,7 @@ record Ssh(Optional<Path> config) {
                 List.of("BatchMode=yes", "ConnectTimeout=10", "ServerAliveInterval=10")) {
             command.addAll(List.of("-o", option));
         }
-        command.addAll(SharedConnections.options(config + " " + destination));
+        command.addAll(SshMultiplexing.options(config + " " + destination));
         command.addAll(List.of("--", destination, remote));
         return command;
     }

@@ -12,9 +12,9 @@ import dev.catamaran.tool.live.nacos.ConfigCache;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigPages;
 import dev.catamaran.tool.live.nacos.EditExpiry;
+import dev.catamaran.tool.live.nacos.InstanceListCache;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LegacyRaft;
-import dev.catamaran.tool.live.nacos.ListCache;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.NamingClients;
 import dev.catamaran.tool.live.nacos.ServerApi;
@@ -200,7 +200,7 @@ record HttpRestartClient(
     @Override
     public void rebuildLists(String address, List<ServiceKey> services) throws IOException {
         if (nodes.apply(address).read().runsNacos2OrLater()) {
-            new ListCache(server(address)).refresh(services);
+            new InstanceListCache(server(address)).refresh(services);
             return;
         }
         for (ServiceKey service : services) {

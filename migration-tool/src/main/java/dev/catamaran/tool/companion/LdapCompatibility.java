@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Finds login settings that the target would take, and read otherwise than the old server. Pure.
  */
-public final class LoginChanges {
+public final class LdapCompatibility {
     /**
      * The name by which Nacos 2.0 binds each user. Later releases search with an account of their
      * own.
@@ -20,7 +20,7 @@ public final class LoginChanges {
 
     private static final String LDAP = "nacos.core.auth.ldap.";
 
-    private LoginChanges() {}
+    private LdapCompatibility() {}
 
     /** The loss of LDAP logins, unless the operator has added what the target needs. */
     static Optional<Setting> ldap(ProcessSettings process) {

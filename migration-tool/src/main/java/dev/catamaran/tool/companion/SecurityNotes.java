@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * What a vulnerability scan would still find after the upgrade, since it keeps the settings. Pure.
  */
-public final class Exposures {
+public final class SecurityNotes {
     /** Begins each such note. */
     public static final String PREFIX = "Security: ";
 
@@ -31,7 +31,7 @@ public final class Exposures {
     private static final Set<String> MONITORING_ROUTES =
             Set.of("", "health", "info", "prometheus", "metrics");
 
-    private Exposures() {}
+    private SecurityNotes() {}
 
     /** One note for each, with its remedy and without any secret. */
     static List<String> of(DatabaseSettings old, CompanionSettings next, boolean logins) {

@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * Lets this process's ssh calls to a host share one connection. The driver calls a starting
  * server's host every few seconds, and some calls lie in the time in which writes fail.
  */
-final class SharedConnections {
+final class SshMultiplexing {
     private static final Map<String, List<String>> OPTIONS = new ConcurrentHashMap<>();
 
-    private SharedConnections() {}
+    private SshMultiplexing() {}
 
     /** The options for ssh; none if there is no place for its socket. */
     static List<String> options(String destination) {

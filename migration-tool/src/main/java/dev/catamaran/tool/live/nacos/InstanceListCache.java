@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  * it has loaded the edits from its raft snapshot, and then serves offline instances and old weights
  * until the service's next push.
  */
-public record ListCache(LiveServer server) {
+public record InstanceListCache(LiveServer server) {
     private static final int PARALLEL = 8;
 
     /**
