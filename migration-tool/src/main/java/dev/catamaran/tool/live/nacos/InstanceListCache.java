@@ -4,6 +4,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Parallel;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
@@ -22,15 +23,22 @@ public record InstanceListCache(LiveServer server) {
      */
     public void refresh(Collection<ServiceKey> services) throws IOException {
         try (GrpcConnection connection = new GrpcConnection(server)) {
-            Parallel.map(
-                    services,
-                    PARALLEL,
-                    service -> {
-                        EditExpiry.requireSuccess(subscribe(connection, service, true));
-                        // the push is built half a second later, and then has no receiver whose
-                        // silence the server would log
-                        return subscribe(connection, service, false);
-                    });
+            List<JsonNode> answers =
+                    Parallel.map(
+                            services,
+                            PARALLEL,
+                            service -> {
+                                JsonNode answer = subscribe(connection, service, true);
+                                // the push is built half a second later, and then has no receiver
+                                // whose
+                                // silence the server would log
+                                subscribe(connection, service, false);
+                                return answer;
+                            });
+            // only now, so that one refusal does not keep the other lists stale
+            for (JsonNode answer : answers) {
+                EditExpiry.requireSuccess(answer);
+            }
         }
     }
 
