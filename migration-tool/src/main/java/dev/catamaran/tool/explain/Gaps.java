@@ -13,7 +13,9 @@ final class Gaps {
     private Gaps() {}
 
     static boolean isGap(Finding finding) {
-        return finding.id().equals(LOG) || finding.id().equals(MEMBER);
+        return finding.id().equals(LOG)
+                || finding.id().equals(MEMBER)
+                || finding.id().equals("member-silent");
     }
 
     static Finding unread(UnreadLog log) {

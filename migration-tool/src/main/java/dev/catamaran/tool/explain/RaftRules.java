@@ -434,7 +434,7 @@ final class RaftRules {
                                         "a read through raft was refused while no leader was"
                                                 + " settled: "
                                                 + ((ReadRefused) e.event()).why())
-                        .orElse("the last 'Caused by' before that line names the cause"),
+                        .orElse("the last 'Caused by' of its startup errors names the cause"),
                 List.of(entry.place()),
                 List.of(
                         read.isPresent()

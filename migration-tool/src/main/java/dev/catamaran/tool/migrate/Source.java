@@ -74,7 +74,9 @@ public sealed interface Source {
             }
             if (!Files.isDirectory(path)) {
                 return new Parsed.Wrong(
-                        text + " is no home, no export file and no address (http://host:8848)");
+                        text
+                                + (Files.notExists(path) ? " does not exist, so it" : "")
+                                + " is no home, no export file and no address (http://host:8848)");
             }
             homes.add(path);
         }

@@ -280,4 +280,23 @@ class CollectedLogsTest {
         }
         return bytes.toByteArray();
     }
+
+    @Test
+    void aFailedStartShowsItsOwnRootCause() throws IOException {
+        write(
+                "nacos.log",
+                """
+                a | 2026-03-02 09:00:13,600 ERROR Startup errors :
+                a | Caused by: BeanCreationException
+                b | 2026-03-02 09:00:13,601 ERROR Startup errors :
+                a | Caused by: Table 'gray' doesn't exist at jdbc:mysql://db?password=hunter2
+                b | Caused by: another server's
+                a | 2026-03-02 09:00:13,650 WARN shutting down
+                a | Caused by: InterruptedException
+                a | 2026-03-02 09:00:13,676 ERROR Nacos failed to start, please see nacos.log
+                """);
+        assertThat(Explain.logs(List.of(folder.resolve("nacos.log"))).text())
+                .contains("Table 'gray' doesn't exist")
+                .doesNotContain("hunter2", "another server's", "Interrupted");
+    }
 }

@@ -278,6 +278,7 @@ class ExplainLiveTest {
                 live(new CapturedAnswers().with("http://10.0.0.2:8848/x", "x"), "10.0.0.1:8848");
 
         assertThat(ids(explained)).containsExactly("member-silent 0");
+        assertThat(explained.isComplete()).isFalse();
         assertThat(explained.findings().get(0).what()).contains("Connection refused");
     }
 

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command.data;
 
 import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.SourceLogin;
 import dev.catamaran.tool.command.common.TerminalProgress;
@@ -114,8 +115,7 @@ public final class ExportCommand implements Callable<Integer> {
         if (file != null) {
             requirePlace(file);
             if (Files.exists(file) && !force) {
-                return Refusals.print(
-                        file + " exists already. Name another file, or give --force.", spec);
+                return refused(file + " exists already. Name another file, or give --force.");
             }
         } else if (json) {
             throw wrong("--json tells of a file: name one with --out");
@@ -128,7 +128,10 @@ public final class ExportCommand implements Callable<Integer> {
             }
             return exportWithConfiguration(source, access, scope);
         } catch (RefusedException e) {
-            return Refusals.print(String.valueOf(e.getMessage()), spec);
+            return refused(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            printJsonProblem("failed", Failures.text(e));
+            throw e;
         }
     }
 
@@ -233,7 +236,7 @@ public final class ExportCommand implements Callable<Integer> {
         if (homes.isEmpty() == (live == null)) {
             throw wrong("name either --from HOME… or --from-live URL");
         }
-        Source.Parsed parsed = Source.parse(live == null ? homes : List.of(live));
+        Source.Parsed parsed = Source.parse(live == null ? homes : List.of(withScheme(live)));
         if (parsed instanceof Source.Parsed.Wrong why) {
             throw wrong(why.why());
         }
@@ -242,6 +245,24 @@ public final class ExportCommand implements Callable<Integer> {
             throw wrong("live servers are named by --from-live URL, homes by --from HOME");
         }
         return source;
+    }
+
+    private static String withScheme(String address) {
+        return address.matches("[^/]+:\\d+(/.*)?") ? "http://" + address : address;
+    }
+
+    private int refused(String why) {
+        printJsonProblem("refused", why);
+        return Refusals.print(why, spec);
+    }
+
+    private void printJsonProblem(String field, String why) {
+        if (json) {
+            PrintWriter lines = spec.commandLine().getOut();
+            lines.println(
+                    JsonMapper.shared().createObjectNode().put("complete", false).put(field, why));
+            lines.flush();
+        }
     }
 
     /** What a file holds, in a line. */

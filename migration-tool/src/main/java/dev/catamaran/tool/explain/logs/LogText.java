@@ -46,6 +46,7 @@ final class LogText {
     private final String name;
     private final BiConsumer<String, LogLine> entries;
     private final Map<String, Unfinished> unfinished = new HashMap<>();
+    private final FailedStarts failedStarts = new FailedStarts();
     private boolean blank = true;
     private boolean anyEntry;
     private long firstOtherDate;
@@ -157,10 +158,19 @@ final class LogText {
                 .ifPresentOrElse(
                         entry -> {
                             anyEntry = true;
-                            entries.accept(server.isEmpty() ? server(entry) : server, entry);
+                            String owner = server.isEmpty() ? server(entry.prefix()) : server;
+                            entries.accept(owner, failedStarts.withCause(owner, entry));
                         },
                         () -> {
                             int head = Math.min(plain.length(), LogLine.MAX_HEAD);
+                            int cause = plain.indexOf(FailedStarts.CAUSED_BY);
+                            if (cause >= 0 && cause < head) {
+                                failedStarts.noteCause(
+                                        server.isEmpty()
+                                                ? server(plain.substring(0, cause))
+                                                : server,
+                                        plain.substring(cause));
+                            }
                             if (firstOtherDate == 0
                                     && OTHER_DATE.matcher(plain).region(0, head).find()) {
                                 firstOtherDate = number;
@@ -168,11 +178,11 @@ final class LogText {
                         });
     }
 
-    private static String server(LogLine entry) {
-        if (entry.prefix().isEmpty()) {
+    private static String server(String prefix) {
+        if (prefix.isEmpty()) {
             return "";
         }
-        Matcher named = SERVER.matcher(entry.prefix());
+        Matcher named = SERVER.matcher(prefix);
         if (named.lookingAt()) {
             for (int group = 1; group <= named.groupCount(); group++) {
                 if (named.start(group) >= 0) {

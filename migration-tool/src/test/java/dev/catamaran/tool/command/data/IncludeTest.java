@@ -186,4 +186,16 @@ class IncludeTest {
     void wrongUsageSaysWhatToDo(int exit, String line, String advice) {
         assertThat(run(exit, line)).contains(advice).doesNotContain("s3cret");
     }
+
+    @Test
+    void exportTakesAHostAndPortAndTellsScriptsOfARefusal() {
+        assertThat(run(2, "verify FILE FILE")).contains("does not exist");
+        String export =
+                "export --from-live "
+                        + source.url().replace("http://", "")
+                        + " --out FILE --json"
+                        + BOTH;
+        run(0, export);
+        assertThat(run(3, export)).contains("{\"complete\":false,\"refused\":");
+    }
 }
