@@ -110,6 +110,14 @@ public record Companion(
         if (gaps.isEmpty()) {
             settings.put("server.port", Integer.toString(address.port()));
             settings.put("nacos.inetutils.ip-address", address.host());
+            // a server that is bound to one interface must not get a companion on all
+            if (member.database()
+                    .properties()
+                    .get("server.address")
+                    .filter(bound -> !bound.matches("[0.:]+"))
+                    .isPresent()) {
+                settings.put("server.address", address.host());
+            }
             // A companion holds the long polls of the whole cluster. The default is 8,192, and
             // Spring Boot ignores Tomcat's value for no limit, -1.
             settings.merge(

@@ -67,13 +67,15 @@ public final class ImageVariables {
     private final boolean nacos3;
     private final boolean ignoresStoredSwitches;
     private final boolean standalone;
+    private final Optional<String> seed;
 
     public ImageVariables(ProcessSettings process) {
-        this(process, "2.x");
+        this(process, "2.x", Optional.empty());
     }
 
     /** For the image of this release. */
-    public ImageVariables(ProcessSettings process, String release) {
+    public ImageVariables(ProcessSettings process, String release, Optional<String> seed) {
+        this.seed = seed;
         this.nacos3 = MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
         this.ignoresStoredSwitches =
                 MemberVersion.parse(release)
@@ -163,7 +165,7 @@ public final class ImageVariables {
         SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
         settings.put("server.port", port());
         if (nacos3) {
-            Nacos3Settings.convert(settings, derived.carried().properties());
+            Nacos3Settings.convert(settings, derived.carried().properties(), seed);
         }
         VARIABLE_OF_KEY.forEach(
                 (key, variable) ->

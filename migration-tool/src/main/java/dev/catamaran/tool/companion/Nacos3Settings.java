@@ -7,6 +7,7 @@ import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Turns the settings of Nacos 2.x into those that give 3.x the same address and logins. Pure. */
 public final class Nacos3Settings {
@@ -14,20 +15,45 @@ public final class Nacos3Settings {
     public static final String CONTEXT_PATH = "nacos.server.contextPath";
     private static final String AUTH = "nacos.core.auth.";
 
+    private static final List<String> APIS = List.of("admin", "console");
+
     private Nacos3Settings() {}
+
+    /**
+     * Whether an API that stock 3.x protects would follow the login switch, since the operator has
+     * not set its own.
+     */
+    public static boolean followsLoginSwitch(List<Setting> own) {
+        return APIS.stream()
+                .anyMatch(
+                        api ->
+                                own.stream()
+                                        .noneMatch(
+                                                setting ->
+                                                        setting.key()
+                                                                        .equals(
+                                                                                AUTH
+                                                                                        + api
+                                                                                        + ".enabled")
+                                                                && setting.fate()
+                                                                        == Setting.Fate.CARRIED));
+    }
 
     /**
      * Changes settings that have {@code server.port}.
      *
      * @param own the entries that the operator has set
+     * @param seed the {@link SecretSeed}. Without one, secrets are derived as by the earlier
+     *     version that began the job
      */
-    static void convert(Map<String, String> settings, Map<String, String> own) {
+    static void convert(
+            Map<String, String> settings, Map<String, String> own, Optional<String> seed) {
         // 3.x runs the console as a second web server, which would take the old keys too
         settings.put(PORT, requireNonNull(settings.remove("server.port")));
         String path = requireNonNull(settings.remove(CompanionSettings.CONTEXT_PATH));
         settings.put(CONTEXT_PATH, path);
         settings.put("nacos.console.remote.server.context-path", path);
-        for (String api : List.of("admin", "console")) {
+        for (String api : APIS) {
             // a reference, so that turning logins on later closes these too
             String key = AUTH + api + ".enabled";
             settings.put(key, own.getOrDefault(key, "${" + NacosProperties.LOGINS + "}"));
@@ -36,7 +62,8 @@ public final class Nacos3Settings {
         }
         // 3.x does not start without these, even with logins off, and all nodes need the same
         byte[] shared =
-                (settings.get("db.user.0") + "\n" + settings.get("db.password.0")).getBytes(UTF_8);
+                seed.orElse(settings.get("db.user.0") + "\n" + settings.get("db.password.0"))
+                        .getBytes(UTF_8);
         if (settings.getOrDefault(CompanionSettings.SECRET, "").isEmpty()) {
             settings.put(CompanionSettings.SECRET, DerivedIdentity.hmac(shared, "token secret"));
         }

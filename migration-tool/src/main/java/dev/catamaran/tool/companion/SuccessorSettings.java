@@ -123,7 +123,11 @@ public final class SuccessorSettings {
             settings.put(APPLY_STORED_SWITCHES, "true");
         }
         if (NacosReleases.isNacos3(nacos.version())) {
-            Nacos3Settings.convert(settings, derived.carried().properties());
+            String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
+            Nacos3Settings.convert(
+                    settings,
+                    derived.carried().properties(),
+                    saved.isEmpty() ? Optional.empty() : SecretSeed.read(Path.of(saved)));
         }
         Properties properties = new Properties();
         properties.putAll(settings);

@@ -40,6 +40,9 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
     /** Rows in memory at once; one config may have many megabytes. */
     private static final int FETCH_SIZE = 4;
 
+    /** What stays free for a server that shares the disk. */
+    private static final long RESERVE_MB = 50;
+
     /** How the values of a column are selected and written. */
     private record Field(String name, boolean binary) {
 
@@ -68,6 +71,10 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
 
     /** Writes the file whole or not at all, readable by its owner only. */
     public static SqlDump write(NacosDatabase database, Path file) throws IOException {
+        return write(database, file, RESERVE_MB);
+    }
+
+    static SqlDump write(NacosDatabase database, Path file, long reserveMb) throws IOException {
         if (database.isPostgres()) {
             throw new SchemaException(
                     "postgresql",
@@ -82,6 +89,7 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
             SqlDump dump;
             try (Connection connection = database.connect();
                     Writer out = Files.newBufferedWriter(temporary)) {
+                requireRoom(connection, temporary, reserveMb);
                 dump = write(database, connection, out);
             } catch (SQLException e) {
                 throw database.failure(e);
@@ -92,6 +100,32 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
             return dump;
         } finally {
             Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** The size is MySQL's estimate, which is rather too high for InnoDB's partly filled pages. */
+    private static void requireRoom(Connection connection, Path file, long reserveMb)
+            throws SQLException, IOException {
+        String tables =
+                NacosTables.names().stream().map(SchemaReader::literal).collect(joining(", "));
+        try (Statement statement = connection.createStatement();
+                ResultSet size =
+                        statement.executeQuery(
+                                "SELECT SUM(DATA_LENGTH) FROM information_schema.TABLES WHERE"
+                                        + " TABLE_SCHEMA = DATABASE() AND TABLE_NAME IN ("
+                                        + tables
+                                        + ")")) {
+            size.next();
+            long neededMb = (size.getLong(1) >> 20) + reserveMb;
+            long freeMb = file.toFile().getUsableSpace() >> 20;
+            if (freeMb < neededMb) {
+                throw new SchemaException(
+                        "disk",
+                        "the dump needs about %d MB, and %d are free".formatted(neededMb, freeMb),
+                        String.valueOf(file.normalize().getParent()),
+                        "Free some space, or delete old rows of his_config_info and run OPTIMIZE"
+                                + " TABLE on it.");
+            }
         }
     }
 

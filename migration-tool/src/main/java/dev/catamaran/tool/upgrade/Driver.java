@@ -143,6 +143,18 @@ public final class Driver {
 
     /** Runs until the job ends or stops; however it stops, paused checks are restored. */
     public Result run() {
+        Result result = runSteps();
+        if (result.outcome() != Outcome.FAILED && result.outcome() != Outcome.UNDONE) {
+            return result;
+        }
+        StringBuilder message = new StringBuilder(result.message());
+        job.bootProblems().stream()
+                .filter(problem -> !result.message().contains(problem))
+                .forEach(problem -> message.append('\n').append(problem));
+        return new Result(result.outcome(), message.toString(), result.progress());
+    }
+
+    private Result runSteps() {
         try {
             job.update(progress -> progress);
             if (!job.progress().done().isEmpty()) {
@@ -248,6 +260,7 @@ public final class Driver {
             if (job.mark(BEGAN).isEmpty()) {
                 job.setMark(BEGAN, Long.toString(observer.ticker().nowMs()));
             }
+            restartEndedCompanion(step);
             if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
                 job.clearMark(BEGAN);
                 return Outcome.UNCONFIRMED;
@@ -407,6 +420,20 @@ public final class Driver {
         job.start(CommandName.START_COMPANION, CommandName.STOP_COMPANION, address, answers);
         watcher.follow(CommandName.START_COMPANION, address);
         job.awaitStart(CommandName.START_COMPANION, address, answers);
+    }
+
+    /** On a host without units, a reboot leaves the companion down unless a member runs there. */
+    private void restartEndedCompanion(Step step)
+            throws IOException, StepFailedException, InterruptedException {
+        if (file.hosts().isPresent()
+                && file.companion().isPresent()
+                && step.needsCompanion()
+                && step.kind() != Step.Kind.COMPANION
+                && !job.progress().rollback()
+                && observer.cluster().companionProblem(companion()).isPresent()) {
+            job.forgetCommands(companion());
+            job.once(CommandName.START_COMPANION, companion());
+        }
     }
 
     private void stopCompanion() throws StepFailedException, InterruptedException {

@@ -45,6 +45,20 @@ final class RunningJob {
         return store.baseline().writeGap().plus(platform.extraWriteGap());
     }
 
+    /**
+     * Why a reboot would start other servers than those that run, for a run that has failed
+     * already.
+     */
+    List<String> bootProblems() {
+        try {
+            return platform.bootProblems();
+        } catch (IOException e) {
+            return List.of("What would start at boot cannot be read: " + e.getMessage());
+        } catch (InterruptedException e) {
+            return List.of("What would start at boot was not checked");
+        }
+    }
+
     /** Fails unless a reboot would start the servers that run now. */
     void requireSameAfterReboot() throws StepFailedException, InterruptedException {
         List<String> problems =

@@ -89,7 +89,7 @@ final class StoreCheck {
                                         findings.add(
                                                 new Finding(
                                                         node,
-                                                        "store-differs",
+                                                        Content.STORE_DIFFERS,
                                                         "the database that its settings name does"
                                                             + " not hold what the running server"
                                                             + " serves: "
@@ -115,7 +115,7 @@ final class StoreCheck {
                                                                                             .BETA)))))
                             .toList());
         }
-        return accepted.contains(unreadable.isEmpty() ? "store-differs" : Content.CHANGED)
+        return accepted.contains(unreadable.isEmpty() ? Content.STORE_DIFFERS : Content.CHANGED)
                 ? new CheckResult(
                         List.of(),
                         findings.stream()

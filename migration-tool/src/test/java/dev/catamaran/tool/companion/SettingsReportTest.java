@@ -150,7 +150,8 @@ class SettingsReportTest {
         assertThat(
                         new ImageVariables(
                                         process("nacos.core.auth.admin.enabled=true", "", ""),
-                                        "3.0.3")
+                                        "3.0.3",
+                                        Optional.empty())
                                 .nacos2()
                                 .get("SPRING_APPLICATION_JSON"))
                 .contains(

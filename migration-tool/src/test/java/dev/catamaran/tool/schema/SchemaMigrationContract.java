@@ -369,6 +369,9 @@ abstract class SchemaMigrationContract {
                         """);
         Path file = folder.resolve("nacos.sql");
 
+        assertThatThrownBy(() -> SqlDump.write(database.nacos(), file, Integer.MAX_VALUE))
+                .hasMessageContaining("the dump needs about");
+        assertThat(file).doesNotExist();
         SqlDump dump = SqlDump.write(database.nacos(), file);
 
         TestDatabase restored = TestDatabase.create(server, Files.readString(file));

@@ -116,6 +116,13 @@ class RestartSequenceTest {
     }
 
     @Test
+    void aRunThatWasUndoneAlsoTellsWhatARebootWouldStart() {
+        cluster.failsLate = "stop-old";
+        cluster.bootProblems = List.of("systemctl enable nacos");
+        assertThat(run.upgrade().message()).contains("was undone", "systemctl enable nacos");
+    }
+
+    @Test
     void aJobDoesNotGoOnInAClusterThatWasInstalledAnew() {
         run.until = Optional.of("prove");
         run.upgrade();

@@ -50,6 +50,7 @@ final class ComposeOptions {
                 session.file(),
                 new CommandProcess(session.directory(), folder, session.file().times().command()),
                 session.admin(),
+                session.trialComparesContent(),
                 session.printer()::progress);
     }
 }

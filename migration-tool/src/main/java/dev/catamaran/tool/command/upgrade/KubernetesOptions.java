@@ -56,6 +56,7 @@ final class KubernetesOptions {
                 session.file(),
                 new CommandProcess(session.directory(), folder, session.file().times().command()),
                 session.admin(),
+                session.trialComparesContent(),
                 session.printer()::progress);
     }
 }

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Removes what an upgrade has left on the hosts. */
@@ -58,6 +59,10 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (!options.accepted().isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "cleanup has nothing to accept. Leave out --accept");
+        }
         try (UpgradeOptions.Session session = options.open(spec)) {
             HostsCleanup cleanup = new HostsCleanup(session.file(), session.directory());
             List<Leftover> found;

@@ -18,6 +18,7 @@ import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.PlatformWithHooks;
 import dev.catamaran.tool.upgrade.live.ProcessRunner;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,8 @@ final class UpgradeOptions {
             Credentials admin,
             String token,
             HttpCluster cluster,
-            UpgradePrinter printer)
+            UpgradePrinter printer,
+            boolean trialComparesContent)
             implements AutoCloseable {
 
         Path directory() {
@@ -94,6 +96,7 @@ final class UpgradeOptions {
                     file,
                     new CommandProcess(directory(), folder, file.times().command()),
                     admin,
+                    trialComparesContent,
                     printer::progress);
         }
 
@@ -140,7 +143,8 @@ final class UpgradeOptions {
                 admin,
                 token,
                 new HttpCluster(file.contextPath(), admin, token),
-                new UpgradePrinter(verb, json));
+                new UpgradePrinter(verb, json),
+                !accepted.contains(Content.STORE_DIFFERS) && !accepted.contains(Content.CHANGED));
     }
 
     /** Runs a verb as a Job in Kubernetes, with these options too. */

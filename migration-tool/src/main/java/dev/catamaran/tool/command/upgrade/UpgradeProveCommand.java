@@ -76,13 +76,19 @@ final class UpgradeProveCommand implements Callable<Integer> {
             description = "Where the copy is made. After a failure its logs stay there.")
     private Path workDir = Path.of("");
 
+    @Option(
+            names = "--no-compare",
+            description = "Do not require the configs and users of the server at --address.")
+    private boolean noCompare;
+
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean json;
 
     @Override
     public Integer call() throws InterruptedException {
         Replies replies = new Replies(spec, json);
-        TrialStart trial = new TrialStart(home, nacos, requireNonNull(address), javaHome, workDir);
+        TrialStart trial =
+                new TrialStart(home, nacos, requireNonNull(address), javaHome, workDir, !noCompare);
         try {
             String served = trial.run(System.getenv(), UpgradeProveCommand::readLogin);
             return replies.done(List.of(served), List.of());

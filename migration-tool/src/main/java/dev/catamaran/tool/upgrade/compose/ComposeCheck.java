@@ -298,6 +298,11 @@ final class ComposeCheck {
         // an image that cannot rebuild logs predates this option too
         if (rebuildsLogs) {
             command.add("--digests");
+        } else {
+            notes.add(
+                    compose.image()
+                            + " holds an earlier Catamaran, so the database is compared with the"
+                            + " server only at the trial start.");
         }
         return SchemaAnswer.of(address, Docker.attempt(command));
     }

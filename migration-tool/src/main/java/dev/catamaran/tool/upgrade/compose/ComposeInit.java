@@ -97,7 +97,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image, Li
         Finding.ofVia(way, via).filter(any -> !check.settings().isEmpty()).ifPresent(findings::add);
         findings.addAll(check.findings());
         // the login and --accept are given later, to upgrade check
-        ContainerSettings.judge(check.settings(), true, Set.of()).findings().stream()
+        ContainerSettings.judge(check.settings(), true, false, Set.of()).findings().stream()
                 .filter(finding -> !finding.check().equals("setting-dropped"))
                 .forEach(findings::add);
         if (!findings.isEmpty()) {

@@ -80,6 +80,7 @@ public final class ComposePlatform implements Platform {
     private final Workspace workspace;
     private final CommandProcess processes;
     private final Credentials admin;
+    private final boolean trialComparesContent;
     private final Consumer<String> log;
     private final ContainerAddresses addresses;
 
@@ -97,12 +98,17 @@ public final class ComposePlatform implements Platform {
      * @param admin the login with which Nacos 2.x is tried
      */
     public ComposePlatform(
-            UpgradeFile file, CommandProcess processes, Credentials admin, Consumer<String> log) {
+            UpgradeFile file,
+            CommandProcess processes,
+            Credentials admin,
+            boolean trialComparesContent,
+            Consumer<String> log) {
         this.file = file;
         this.compose = file.deployment(Compose.class).orElseThrow();
         this.workspace = new Workspace(processes.directory(), compose, file.companion());
         this.processes = processes;
         this.admin = admin;
+        this.trialComparesContent = trialComparesContent;
         this.log = log;
         Map<String, String> services = new HashMap<>(Map.of(Workspace.TRIAL, Workspace.TRIAL));
         compose.services()
@@ -150,7 +156,14 @@ public final class ComposePlatform implements Platform {
             log.accept("  checking " + address);
             check.node(address, workspace.service(address));
         }
-        CheckResult settings = ContainerSettings.judge(check.settings(), !admin.isNone(), accepted);
+        CheckResult settings =
+                ContainerSettings.judge(
+                        check.settings(),
+                        !admin.isNone(),
+                        images.map(ReleaseImages::target)
+                                .filter(cluster::awaitsFirstNacos3)
+                                .isPresent(),
+                        accepted);
         // a faulty reading must not replace the one that the members were started from
         boolean sound =
                 check.findings().isEmpty()
@@ -158,10 +171,12 @@ public final class ComposePlatform implements Platform {
                                 .allMatch(one -> one.report().findings().isEmpty());
         if (sound && !old.isEmpty()) {
             workspace.save(model);
+            Optional<String> seed =
+                    workspace.secretSeed(cluster.awaitsFirstNacos3(releases().target()));
             for (Map.Entry<String, ContainerSettings> node : check.settings().entrySet()) {
                 workspace.save(
                         workspace.service(node.getKey()),
-                        node.getValue().forRelease(releases().target()));
+                        node.getValue().forRelease(releases().target(), seed));
             }
             if (!settings.embedded()) {
                 settings =
@@ -562,8 +577,7 @@ public final class ComposePlatform implements Platform {
                 }
                 Ticker.SYSTEM.pause(POLL);
             }
-            boolean logins = workspace.settings(service).trialHasLogins();
-            TrialStart.exercise(trial, logins ? admin : Credentials.NONE, node);
+            workspace.settings(service).exerciseTrial(trial, node, admin, trialComparesContent);
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.PrivateFile;
+import dev.catamaran.tool.companion.SecretSeed;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.file.Compose;
@@ -200,5 +201,13 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     List<String> tool(String service, String... verb) throws IOException {
         return Docker.join(
                 Docker.join(composeHelpers(service), "run", "--rm", "-T", "--no-deps", TOOL), verb);
+    }
+
+    Optional<String> secretSeed(boolean create) throws IOException {
+        Path saved = folder().resolve("project.json");
+        if (create) {
+            SecretSeed.create(saved);
+        }
+        return SecretSeed.read(saved);
     }
 }

@@ -7,11 +7,15 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.companion.SettingsReport;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.upgrade.hosts.SettingsReports;
+import dev.catamaran.tool.upgrade.node.TrialContent;
+import dev.catamaran.tool.upgrade.node.TrialStart;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,25 +57,39 @@ public record ContainerSettings(
             throws IOException, InterruptedException {
         try (ContainerCopy copy = ContainerCopy.create()) {
             ProcessSettings process = copy.read(shell, started);
-            return of(process, report(copy, process, address, salt), "2.x");
+            return of(process, report(copy, process, address, salt), "2.x", Optional.empty());
         } catch (Refusal | SchemaException | NacosProperties.UnresolvedException unreadable) {
             throw new IOException(unreadable.getMessage(), unreadable);
         }
     }
 
     /** The same with the variables for the image of this release. */
-    public ContainerSettings forRelease(String release) {
-        return of(process, report, release);
+    public ContainerSettings forRelease(String release, Optional<String> seed) {
+        return of(process, report, release, seed);
     }
 
     /** Whether the trial start asks for a login. */
-    public boolean trialHasLogins() {
+    boolean trialHasLogins() {
         return report.logins() && !Boolean.TRUE.equals(report.derby());
     }
 
+    /**
+     * Tests a trial server that is ready. On Derby it has an empty store of its own, and so neither
+     * users nor content.
+     */
+    public void exerciseTrial(
+            ServerAddress server, Member node, Credentials admin, boolean comparesContent)
+            throws IOException, InterruptedException {
+        Credentials login = trialHasLogins() ? admin : Credentials.NONE;
+        TrialStart.exercise(server, login, node);
+        if (comparesContent && !Boolean.TRUE.equals(report.derby())) {
+            TrialContent.begin(node, server.context(), login).requireIn(server, login);
+        }
+    }
+
     private static ContainerSettings of(
-            ProcessSettings process, SettingsReport report, String release) {
-        ImageVariables variables = new ImageVariables(process, release);
+            ProcessSettings process, SettingsReport report, String release, Optional<String> seed) {
+        ImageVariables variables = new ImageVariables(process, release, seed);
         try {
             return new ContainerSettings(
                     process,
@@ -131,10 +149,13 @@ public record ContainerSettings(
      * @param accepted the settings whose loss the operator accepts
      */
     public static CheckResult judge(
-            Map<String, ContainerSettings> nodes, boolean hasLogin, Set<String> accepted) {
+            Map<String, ContainerSettings> nodes,
+            boolean hasLogin,
+            boolean toNacos3,
+            Set<String> accepted) {
         Map<String, SettingsReport> reports = new LinkedHashMap<>();
         nodes.forEach((address, node) -> reports.put(address, node.report));
-        return SettingsReports.judge(reports, hasLogin, accepted);
+        return SettingsReports.judge(reports, hasLogin, toNacos3, accepted);
     }
 
     /** The path before {@code /v1}; a slash alone for the root. */

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.companion.SecretSeed;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -84,10 +85,32 @@ record HostsCheck(
                     (node, facts) ->
                             HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));
         }
+        boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
+        if (toNacos3 && findings.isEmpty()) {
+            shareSecretSeed().ifPresent(findings::add);
+        }
         return CheckResult.of(findings)
                 .and(databases)
-                .and(NodeSettings.judge(settings, hasLogin, accepted))
+                .and(NodeSettings.judge(settings, hasLogin, toNacos3, accepted))
                 .and(CheckResult.ofReleases(releases));
+    }
+
+    /** The first node keeps the seed that it has, so a check that is cut off changes no other's. */
+    private Optional<Finding> shareSecretSeed() throws InterruptedException {
+        String seed = SecretSeed.random();
+        for (RemoteHost node : nodes) {
+            try {
+                seed = node.saveSecretSeed(seed, !node.equals(nodes.get(0)));
+            } catch (IOException e) {
+                return Optional.of(
+                        new Finding(
+                                node.host().address(),
+                                "node-unusable",
+                                String.valueOf(e.getMessage()),
+                                "repair that, and run the check again"));
+            }
+        }
+        return Optional.empty();
     }
 
     /** What one host has shown. It has no settings if the check ended before they were read. */

@@ -53,6 +53,7 @@ public final class HostsPlatform implements Platform {
     private final Hosts hosts;
     private final CommandProcess processes;
     private final Credentials admin;
+    private final boolean trialComparesContent;
     private final Consumer<String> log;
 
     /** The process id that a node has saved means nothing unless this run started the server. */
@@ -64,11 +65,16 @@ public final class HostsPlatform implements Platform {
      * @param admin the login with which each Nacos 2.x is tried
      */
     public HostsPlatform(
-            UpgradeFile file, CommandProcess processes, Credentials admin, Consumer<String> log) {
+            UpgradeFile file,
+            CommandProcess processes,
+            Credentials admin,
+            boolean trialComparesContent,
+            Consumer<String> log) {
         this.file = file;
         this.hosts = file.hosts().orElseThrow();
         this.processes = processes;
         this.admin = admin;
+        this.trialComparesContent = trialComparesContent;
         this.log = log;
     }
 
@@ -100,16 +106,13 @@ public final class HostsPlatform implements Platform {
                         && MemberVersion.parse(step.from())
                                 .filter(NacosReleases::ignoresStoredSwitches)
                                 .isPresent();
-        Ssh.Call call =
-                at(address)
-                        .call(
-                                List.of(
-                                        name.key(),
-                                        step.from(),
-                                        step.to(),
-                                        ignoresPause
-                                                ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true"
-                                                : ""));
+        String option;
+        if (name == CommandName.PROVE_NACOS2) {
+            option = trialComparesContent ? "" : "--no-compare";
+        } else {
+            option = ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : "";
+        }
+        Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to(), option));
         // on standard input, because arguments and files would show the password
         CommandProcess.Input login =
                 name == CommandName.PROVE_NACOS2 && !admin.isNone()

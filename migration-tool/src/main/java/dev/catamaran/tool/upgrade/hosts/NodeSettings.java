@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -29,6 +30,8 @@ record NodeSettings(
         List<String> notes,
         @Nullable Boolean derby) {
 
+    private static final String OPEN_ADMIN_API = "open-admin-api";
+
     /** A finding as the verbs on a node print it. */
     record Problem(String check, String evidence, String remedy) {
 
@@ -38,7 +41,10 @@ record NodeSettings(
     }
 
     static CheckResult judge(
-            Map<String, NodeSettings> nodes, boolean hasLogin, Set<String> accepted) {
+            Map<String, NodeSettings> nodes,
+            boolean hasLogin,
+            boolean toNacos3,
+            Set<String> accepted) {
         List<Finding> findings = new ArrayList<>();
         Set<String> notes = new TreeSet<>();
         nodes.forEach(
@@ -98,6 +104,24 @@ record NodeSettings(
                             "login-missing",
                             "logins are on, and the driver has none",
                             "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's"));
+        }
+        if (toNacos3
+                && !logins
+                && nodes.values().stream()
+                        .anyMatch(node -> Nacos3Settings.followsLoginSwitch(node.settings))) {
+            String open =
+                    "logins are off, so the admin API and the console of Nacos 3.x ask for none,"
+                            + " unlike a stock installation's";
+            if (accepted.contains(OPEN_ADMIN_API)) {
+                notes.add(SecurityNotes.PREFIX + open + ". Turning logins on closes both.");
+            } else {
+                findings.add(
+                        new Finding(
+                                "",
+                                OPEN_ADMIN_API,
+                                open,
+                                "turn logins on first, or add --accept " + OPEN_ADMIN_API));
+            }
         }
         List<String> all = new ArrayList<>(notes);
         if (!nodes.isEmpty()) {

@@ -3,8 +3,10 @@ package dev.catamaran.tool.upgrade.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.node.PortProbe;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.BufferedReader;
@@ -14,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs {@code upgrade ports} on all nodes at once: each listens until the last has answered. */
@@ -44,6 +47,7 @@ final class PortsCheck {
                                 node.getValue(),
                                 cluster,
                                 read(requireNonNull(running.get(node.getKey())))));
+                companionUnreachable(node.getKey()).ifPresent(findings::add);
             }
         } catch (IOException e) {
             findings.add(
@@ -58,6 +62,23 @@ final class PortsCheck {
             }
         }
         return findings;
+    }
+
+    /** Firewall rules by source can let the nodes through, and not the driver. */
+    private static Optional<Finding> companionUnreachable(RemoteHost node) {
+        return node.file()
+                .companion()
+                .filter(one -> node.hasCompanion())
+                .flatMap(one -> Member.parse(one.address()))
+                .filter(companion -> !PortProbe.connects(companion, companion.port()))
+                .map(
+                        companion ->
+                                new Finding(
+                                        node.host().address(),
+                                        "port-blocked",
+                                        "this machine cannot connect to the companion's address "
+                                                + companion,
+                                        "open that port for the machine that runs the driver"));
     }
 
     private static List<String> action(RemoteHost self, Collection<RemoteHost> nodes) {

@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +42,25 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
     }
 
     Output ask(String... action) throws IOException, InterruptedException {
-        return call(List.of(action)).run(CommandProcess.Input.NONE, file.times().command());
+        return call(List.of(action))
+                .runWithRetry(CommandProcess.Input.NONE, file.times().command());
+    }
+
+    /**
+     * Returns the seed that the node then has. It travels on standard input, which no log shows.
+     */
+    String saveSecretSeed(String seed, boolean replace) throws IOException, InterruptedException {
+        Output output =
+                call(List.of("secret-seed", replace ? "replace" : "keep"))
+                        .runWithRetry(
+                                out -> out.write((seed + "\n").getBytes(StandardCharsets.UTF_8)),
+                                file.times().command());
+        String saved = Facts.parse(output.out()).text("seed");
+        if (output.exitCode() != 0 || saved.isEmpty()) {
+            throw new IOException(
+                    "the secrets of Nacos 3.x cannot be saved: " + output.err().strip());
+        }
+        return saved;
     }
 
     boolean hasCompanion() {
@@ -91,10 +110,11 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
             throws IOException, InterruptedException {
         log.accept("  copying %s to %s".formatted(what, host.ssh()));
         Output output =
-                call(List.of("install-" + what, stamp)).run(archive, file.times().command());
+                call(List.of("install-" + what, stamp))
+                        .runWithRetry(archive, file.times().command());
         if (output.exitCode() != 0) {
             throw new IOException(
-                    "%s cannot be unpacked there: %s".formatted(what, output.error()));
+                    "%s cannot be installed there: %s".formatted(what, output.error()));
         }
     }
 }

@@ -19,13 +19,16 @@ public final class SettingsReports {
      * @param accepted the settings whose loss the operator accepts
      */
     public static CheckResult judge(
-            Map<String, SettingsReport> reports, boolean hasLogin, Set<String> accepted) {
+            Map<String, SettingsReport> reports,
+            boolean hasLogin,
+            boolean toNacos3,
+            Set<String> accepted) {
         Map<String, NodeSettings> nodes = new LinkedHashMap<>();
         reports.forEach(
                 (address, report) ->
                         nodes.put(
                                 address,
                                 JsonMapper.shared().convertValue(report, NodeSettings.class)));
-        return NodeSettings.judge(nodes, hasLogin, accepted);
+        return NodeSettings.judge(nodes, hasLogin, toNacos3, accepted);
     }
 }

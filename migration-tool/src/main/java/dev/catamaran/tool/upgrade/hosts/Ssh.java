@@ -48,6 +48,20 @@ record Ssh(Optional<Path> config) {
                 throws IOException, InterruptedException {
             return CommandProcess.capture(new ProcessBuilder(command), followedBy(input), limit);
         }
+
+        /**
+         * Tries once more after a failed connection. More attempts with a wrong login could lock
+         * it.
+         */
+        CommandProcess.Output runWithRetry(CommandProcess.Input input, Duration limit)
+                throws IOException, InterruptedException {
+            CommandProcess.Output output = run(input, limit);
+            if (output.exitCode() != NOT_CONNECTED) {
+                return output;
+            }
+            Ticker.SYSTEM.pause(Duration.ofSeconds(1));
+            return run(input, limit);
+        }
     }
 
     Call call(String destination, Map<String, String> variables, List<String> action) {

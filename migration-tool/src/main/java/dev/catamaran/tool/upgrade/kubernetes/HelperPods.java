@@ -66,7 +66,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     /** Starts Nacos 2.x apart from the cluster, until it has served a login and a config. */
-    void prove(ContainerSettings settings, Member node, Credentials admin)
+    void prove(ContainerSettings settings, Member node, Credentials admin, boolean comparesContent)
             throws IOException, InterruptedException {
         String name = templates.names().trial();
         String container = templates.workload().container();
@@ -89,8 +89,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
                         }
                         return TrialStart.isReady(address) ? "" : "it does not answer";
                     });
-            TrialStart.exercise(
-                    address, settings.trialHasLogins() ? admin : Credentials.NONE, node);
+            settings.exerciseTrial(address, node, admin, comparesContent);
         } catch (IOException e) {
             throw new IOException(
                     "Nacos 2.x with this node's settings: %s. Its log:\n%s"

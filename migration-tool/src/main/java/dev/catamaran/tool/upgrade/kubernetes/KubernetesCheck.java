@@ -99,17 +99,26 @@ final class KubernetesCheck {
                                                                 cluster.node(address)
                                                                         .runsBefore(read.target())))
                         .isPresent();
-        CheckResult judged = ContainerSettings.judge(settings, hasLogin, accepted);
+        CheckResult judged =
+                ContainerSettings.judge(
+                        settings,
+                        hasLogin,
+                        images.map(ReleaseImages::target)
+                                .filter(cluster::awaitsFirstNacos3)
+                                .isPresent(),
+                        accepted);
         if (sound && ahead && findings.isEmpty()) {
             ReleaseImages releases = images.orElseThrow();
             String version = releases.schemaVersion();
             workspace.save(releases);
             workspace.saveStatefulSet(workload.statefulSet());
             workspace.saveNacos2Version(version);
+            Optional<String> seed =
+                    workspace.secretSeed(cluster.awaitsFirstNacos3(releases.target()));
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
                 workspace.save(
                         Kubernetes.pod(node.getKey()),
-                        node.getValue().forRelease(releases.target()));
+                        node.getValue().forRelease(releases.target(), seed));
             }
             if (!judged.embedded()) {
                 judged = judged.and(database(old.get(0), version));

@@ -46,6 +46,7 @@ public final class KubernetesPlatform implements Platform {
     private final Workspace workspace = new Workspace(Path.of(Workspace.MOUNTED));
     private final CommandProcess processes;
     private final Credentials admin;
+    private final boolean trialComparesContent;
     private final Consumer<String> log;
 
     /** A server's end means nothing unless this run started it. */
@@ -76,11 +77,16 @@ public final class KubernetesPlatform implements Platform {
      * @param admin the login with which Nacos 2.x is tried
      */
     public KubernetesPlatform(
-            UpgradeFile file, CommandProcess processes, Credentials admin, Consumer<String> log) {
+            UpgradeFile file,
+            CommandProcess processes,
+            Credentials admin,
+            boolean trialComparesContent,
+            Consumer<String> log) {
         this.file = file;
         this.target = file.deployment(Kubernetes.class).orElseThrow();
         this.processes = processes;
         this.admin = admin;
+        this.trialComparesContent = trialComparesContent;
         this.log = log;
         if (file.way() == Way.SINGLE) {
             // a single server often has no Service that names its pod
@@ -243,7 +249,11 @@ public final class KubernetesPlatform implements Platform {
                 // the check has made sure that all pods have the same settings
                 if (!proved) {
                     with.helpers()
-                            .prove(with.settings(), Member.parse(address).orElseThrow(), admin);
+                            .prove(
+                                    with.settings(),
+                                    Member.parse(address).orElseThrow(),
+                                    admin,
+                                    trialComparesContent);
                     proved = true;
                 }
             }

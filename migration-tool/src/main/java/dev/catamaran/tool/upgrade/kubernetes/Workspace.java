@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.companion.PrivateFile;
+import dev.catamaran.tool.companion.SecretSeed;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import java.io.IOException;
@@ -120,5 +121,13 @@ record Workspace(Path root) {
     private static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.resolveSibling(".").normalize());
         PrivateFile.replace(file, text.getBytes(UTF_8));
+    }
+
+    Optional<String> secretSeed(boolean create) throws IOException {
+        Path saved = saved(STATEFUL_SET);
+        if (create) {
+            SecretSeed.create(saved);
+        }
+        return SecretSeed.read(saved);
     }
 }

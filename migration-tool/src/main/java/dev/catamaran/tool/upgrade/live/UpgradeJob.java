@@ -13,6 +13,7 @@ import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
 
     private static final String CLUSTER = "cluster";
     private static final String FOLDER = "folder";
+    private static final String LAYOUT = "layout";
     private static final int MAX_UNFINISHED = 10_000;
 
     /**
@@ -85,6 +87,12 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                                 Instant.ofEpochMilli(job.claim().leaseUntilMs())));
     }
 
+    private String layout() {
+        return observer.file().hosts().filter(Hosts::inPlace).isPresent()
+                ? Hosts.IN_PLACE
+                : Hosts.SEPARATE;
+    }
+
     private String cluster() {
         return String.join(",", new TreeSet<>(observer.file().addresses()));
     }
@@ -100,10 +108,17 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
     }
 
     /** What decides where a run begins. It changes no server. */
-    public Admission admission(Optional<Job> unfinished, boolean takeOver) throws IOException {
+    public Admission admission(Optional<Job> unfinished, boolean takeOver)
+            throws IOException, StepFailedException {
         Optional<Admission.Unfinished> known = Optional.empty();
         if (unfinished.isPresent()) {
             String id = unfinished.get().id();
+            String began = unfinished.get().arguments().getOrDefault(LAYOUT, Hosts.SEPARATE);
+            if (!takeOver && !began.equals(layout())) {
+                throw new StepFailedException(
+                        "job %s has not ended, and began with another layout. Use the file that it began with, which has layout: %s"
+                                .formatted(id, began));
+            }
             known =
                     JournalStore.progress(unfinished.get(), folder(unfinished.get()))
                             .map(progress -> new Admission.Unfinished(id, progress));
@@ -173,15 +188,17 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
     }
 
     private String create(Journal journal, Driver.Options options) throws IOException {
-        return journal.create(
-                VERB,
-                options.operator(),
-                options.host(),
+        TreeMap<String, String> arguments =
                 new TreeMap<>(
                         Map.of(
-                                CLUSTER, cluster(),
-                                FILE, source.toAbsolutePath().toString(),
-                                FOLDER, folders.toAbsolutePath().toString())));
+                                CLUSTER,
+                                cluster(),
+                                FILE,
+                                source.toAbsolutePath().toString(),
+                                FOLDER,
+                                folders.toAbsolutePath().toString()));
+        observer.file().hosts().ifPresent(hosts -> arguments.put(LAYOUT, layout()));
+        return journal.create(VERB, options.operator(), options.host(), arguments);
     }
 
     /** The progress was read before the claim, so nobody may have run the job in between. */

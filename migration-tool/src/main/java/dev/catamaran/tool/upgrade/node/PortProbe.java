@@ -90,7 +90,8 @@ public final class PortProbe implements AutoCloseable {
         return attempts.stream().flatMap(attempt -> attempt.join().stream()).distinct().toList();
     }
 
-    private static boolean connects(Member peer, int port) {
+    /** Whether a port of this host takes a connection now. */
+    public static boolean connects(Member peer, int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(peer.host(), port), CONNECT_TIMEOUT_MS);
             return true;

@@ -98,18 +98,23 @@ final class ScratchCopy implements AutoCloseable {
             settings.putAll(Nacos3Settings.forTrial());
         }
         standalone = DatabaseSettings.read(home, environment).standalone();
-        if (standalone) {
-            // proves the conversion too; a Nacos 1.3 shows its records only to the real one
-            StandaloneData.convert(
-                    home.resolve("data"),
-                    folder.resolve("data"),
-                    address.port(),
-                    () -> RecordSet.EMPTY);
-        }
+
         try (OutputStream out = Files.newOutputStream(file)) {
             settings.store(out, null);
         }
         Files.writeString(folder.resolve("conf/cluster.conf"), address + "\n");
+    }
+
+    /** A single server's trial proves the conversion of its data too. */
+    void addData(Path home) throws IOException, Refusal {
+        if (standalone) {
+            // a Nacos 1.3 shows its records only to the real conversion
+            StandaloneData.convert(
+                    home.resolve("data"),
+                    folder.resolve("data"),
+                    Integer.parseInt(port()),
+                    () -> RecordSet.EMPTY);
+        }
     }
 
     Path folder() {

@@ -24,8 +24,10 @@ import java.util.UUID;
  * a login and a config from the real database.
  *
  * @param node the node's address in the member list, which names its test config
+ * @param comparesContent whether it must also serve what the server at that address does
  */
-public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path workDir) {
+public record TrialStart(
+        Path home, Path nacos, Member node, Path javaHome, Path workDir, boolean comparesContent) {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(4);
     private static final Duration SERVE_LIMIT = Duration.ofSeconds(25);
@@ -73,10 +75,19 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
                         "logins are on. Give an admin's name and password on two lines of standard"
                                 + " input.");
             }
+            Optional<TrialContent> content =
+                    comparesContent
+                            ? Optional.of(TrialContent.begin(node, copy.address().context(), login))
+                            : Optional.empty();
+            copy.addData(home);
+            String compared = "";
             StartupLog log = new StartupLog(copy.logs(), copy.secrets());
             try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
                 awaitReady(server, copy.address(), log);
                 exercise(copy.address(), login, node);
+                if (content.isPresent()) {
+                    compared = " " + content.get().requireIn(copy.address(), login);
+                }
             } catch (IOException e) {
                 copy.keepLogs();
                 throw new Failure(
@@ -88,7 +99,8 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
                         log.tail());
             }
             return "Nacos 2.x started with the settings of %s and served %s."
-                    .formatted(node, login.isNone() ? "a config" : "a login and a config");
+                            .formatted(node, login.isNone() ? "a config" : "a login and a config")
+                    + compared;
         } catch (Refusal refusal) {
             throw new IOException(refusal.getMessage(), refusal);
         }
@@ -117,6 +129,12 @@ public record TrialStart(Path home, Path nacos, Member node, Path javaHome, Path
             return new ServerApi(server::probe, kind(server)).isReady();
         } catch (IOException notListening) {
             return false;
+        }
+    }
+
+    static boolean isNacos3(ServerAddress address) throws IOException {
+        try (LiveServer server = new LiveServer(address, Credentials.NONE)) {
+            return kind(server).equals(ServerKind.ANY_WITH_V3);
         }
     }
 

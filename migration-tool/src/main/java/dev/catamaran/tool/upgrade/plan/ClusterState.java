@@ -222,4 +222,18 @@ public record ClusterState(List<NodeState> nodes) {
         }
         return problems;
     }
+
+    /**
+     * Whether the target is a Nacos 3.x and every node is seen to run an earlier release, so that
+     * none has secrets of 3.x yet.
+     */
+    public boolean awaitsFirstNacos3(String target) {
+        return MemberVersion.parse(target).filter(NacosReleases::isNacos3).isPresent()
+                && nodes.stream()
+                        .allMatch(
+                                node ->
+                                        node.release()
+                                                .filter(release -> !NacosReleases.isNacos3(release))
+                                                .isPresent());
+    }
 }

@@ -22,6 +22,12 @@ public record Content(
     public static final String CHANGED = "content-changed";
 
     /**
+     * With {@code --accept}, the next servers may use a store that lacks what the running one
+     * serves.
+     */
+    public static final String STORE_DIFFERS = "store-differs";
+
+    /**
      * What is missing or has another MD5 in a later reading. Additions are no difference.
      *
      * @param mergesPublic whether Nacos 3.x is involved, whose default namespace is named public

@@ -10,7 +10,7 @@ leftover_files() {
     # the old Nacos of a separate home is started from its saved command line
     [ "$layout" = in-place ] || process=OLD_RELEASE
     printf 'PROGRAMS %s\n' "$dir"/{catamaran,java,tmp,trial,logs,journal*,listen,member.lock,.cache,*.pid}
-    printf 'SECRETS %s\n' "$dir"/{settings.json,companion,restarted}
+    printf 'SECRETS %s\n' "$dir"/{settings.json,secret-seed,companion,restarted}
     echo "$process $dir/nacos1"
     echo "BACKUPS $dir/backup"
     printf 'OLD_RELEASE %s\n' "$dir"/before-* "$home/data/catamaran-releases" \

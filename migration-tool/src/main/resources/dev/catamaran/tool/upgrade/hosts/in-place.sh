@@ -84,6 +84,15 @@ start_unit() {
     as_root systemctl start "$unit" || fail "$(server_log "$1")"
 }
 
+# A companion without a unit comes back with the member of its host.
+companion_line() {
+    [ "$unit" != none ] || cat <<END
+[ ! -e catamaran-companion.pid ] || grep -qszxF -e "$dir/companion" -e "-Dnacos.home=$dir/companion" /proc/[0-9]*/cmdline ||
+    { nohup "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" --home "$home" --address "$companion" \\
+        --companion-home "$dir/companion" --start </dev/null >>logs/catamaran-companion.out 2>&1 8>&- & }
+END
+}
+
 # The option -Dreplaces lets shutdown.sh and watchdogs, which look for these words, find the member.
 start_member() {
     as_user mkdir -p "$dir/logs" "$dir/tmp"
@@ -94,6 +103,7 @@ flock -n 8 || exit 0
 unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 ulimit -n "\$(ulimit -Hn)"
 export JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json"
+$(companion_line)
 export CATAMARAN_JAVA_OPTS="-Xmx${heap}m -Djava.io.tmpdir=$dir/tmp -Dreplaces=$home/target/nacos-server.jar,nacos.nacos"
 nohup "$dir/catamaran/bin/catamaran" serve --home "$home" --address "$address" \\
     --set "catamaran.listen=$(as_user cat "$dir/listen")" ${companion:+--set \"catamaran.config.upstream=http://$companion\"} \\

@@ -342,6 +342,13 @@ unpack() {
         echo "$1" >.catamaran-stamp.new; mv .catamaran-stamp.new .catamaran-stamp' "$@"
 }
 
+# secret_seed keep|replace: takes the seed from standard input, and prints the one that is saved.
+secret_seed() {
+    as_user sh -ec 'umask 077; read -r seed
+        if [ "$1" = replace ] || [ ! -s "$0" ]; then echo "$seed" >"$0.new"; sync "$0.new"; mv "$0.new" "$0"; fi
+        printf seed=; cat "$0"' "$dir/secret-seed" "$1"
+}
+
 backup_running() {
     local file
     file=$dir/backup/home-$(date -u +%Y%m%dT%H%M%SZ).tar
@@ -601,11 +608,15 @@ act() {
     remove-leftovers) remove_leftovers "$@" ;;
     facts) facts "$@" ;;
     settings) settings "$@" ;;
+    secret-seed) secret_seed "$1" ;;
     schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json "$@" ;;
     ports) catamaran upgrade ports --json "$@" ;;
     log-if-ended) log_if_ended "$1" ;;
     install-catamaran) unpack "$dir/catamaran" "$1" ;;
-    install-java) unpack "$java" "$1" ;;
+    install-java)
+        unpack "$java" "$1"
+        as_user "$java/bin/java" -version || fail "the driver's own Java does not run on this $(uname -m) host"
+        ;;
     install-nacos2) unpack "$nacos2" "$1" -z --strip-components=1 ;;
     install-nacos-*) unpack "$dir/${action#install-}" "$1" -z --strip-components=1 ;;
 
@@ -622,11 +633,14 @@ act() {
         start catamaran-companion simple "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" \
             --home "$home" --address "$companion" --companion-home "$dir/companion" --start
         ;;
-    stop-companion) stop catamaran-companion ;;
+    stop-companion)
+        stop catamaran-companion
+        as_user rm -f "$dir/catamaran-companion.pid"
+        ;;
     prove-nacos2)
         catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" \
             --java-home "$(if is_in_place; then java_for "$2"; else echo "$java"; fi)" \
-            --work-dir "$dir/trial"
+            --work-dir "$dir/trial" ${3:+"$3"}
         [ -n "$2" ] || warm_up
         ;;
     backup-running) [ "$(old_server "$1")" != nacos1 ] || backup_running ;;

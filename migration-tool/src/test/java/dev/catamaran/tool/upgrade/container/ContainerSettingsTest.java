@@ -6,13 +6,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.catamaran.tool.companion.SecretSeed;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,7 +26,7 @@ class ContainerSettingsTest {
     private final FakeContainer container = new FakeContainer();
 
     private static List<String> checks(Map<String, ContainerSettings> nodes, boolean login) {
-        return ContainerSettings.judge(nodes, login, Set.of()).findings().stream()
+        return ContainerSettings.judge(nodes, login, false, Set.of()).findings().stream()
                 .map(Finding::check)
                 .toList();
     }
@@ -72,7 +76,8 @@ class ContainerSettingsTest {
         ContainerSettings settings = container.read();
         assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
         assertThat(
-                        ContainerSettings.judge(Map.of("nacos1:8848", settings), true, Set.of())
+                        ContainerSettings.judge(
+                                        Map.of("nacos1:8848", settings), true, false, Set.of())
                                 .embedded())
                 .isTrue();
         assertThat(settings.nacos2())
@@ -103,7 +108,7 @@ class ContainerSettingsTest {
         container.variables.putAll(container.read().nacos2());
         container.options.remove("-Dnacos.config.retention.days=7");
         container.version = "2.5.1";
-        ContainerSettings settings = container.read().forRelease("3.0.3");
+        ContainerSettings settings = container.read().forRelease("3.0.3", Optional.empty());
         assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
         assertThat(settings.nacos2()).containsEntry("NACOS_AUTH_TOKEN", TOKEN);
         assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
@@ -116,14 +121,18 @@ class ContainerSettingsTest {
     }
 
     @Test
-    void nacos3GetsOneSecretOnAllNodesIfLoginsAreOff() throws Exception {
+    void nacos3GetsOneSecretOnAllNodesIfLoginsAreOff(@TempDir Path first, @TempDir Path second)
+            throws Exception {
         container.version = "2.5.1";
         container.options.remove("-Dnacos.core.auth.enabled=true");
         container.variables.put("NACOS_AUTH_TOKEN", "");
-        Map<String, String> variables = container.read().forRelease("3.0.3").nacos2();
+        Map<String, String> variables = variablesOfNacos3(first);
         assertThat(Base64.getDecoder().decode(variables.get("NACOS_AUTH_TOKEN")))
                 .hasSizeGreaterThanOrEqualTo(32);
-        assertThat(variables).isEqualTo(container.read().forRelease("3.0.3").nacos2());
+        assertThat(variables).isEqualTo(variablesOfNacos3(first));
+        assertThat(variablesOfNacos3(second))
+                .as("another cluster with the same settings")
+                .doesNotContainValue(variables.get("NACOS_AUTH_TOKEN"));
         assertThat(variables.get("SPRING_APPLICATION_JSON"))
                 .contains("auth.console.enabled\":\"${nacos.core.auth.enabled}");
         assertThat(variables).containsEntry("NACOS_AUTH_ENABLE", "false");
@@ -204,5 +213,11 @@ class ContainerSettingsTest {
     })
     void anImageFloatsWithoutAVersionOrDigest(String image, boolean floats) {
         assertThat(ImageName.floats(image)).isEqualTo(floats);
+    }
+
+    private Map<String, String> variablesOfNacos3(Path workspace) throws Exception {
+        Path saved = workspace.resolve("settings.json");
+        SecretSeed.create(saved);
+        return container.read().forRelease("3.0.3", SecretSeed.read(saved)).nacos2();
     }
 }

@@ -298,7 +298,7 @@ script-refuses=1
                                 "c",
                                 settings(false, "1")));
 
-        CheckResult result = NodeSettings.judge(nodes, false, Set.of());
+        CheckResult result = NodeSettings.judge(nodes, false, false, Set.of());
 
         assertThat(result.findings())
                 .extracting(Finding::evidence)
@@ -309,7 +309,7 @@ script-refuses=1
                         "logins are on, and the driver has none");
         CheckResult accepted =
                 NodeSettings.judge(
-                        Map.of("a", settings(true, "1", lost)), true, Set.of("-javaagent"));
+                        Map.of("a", settings(true, "1", lost)), true, false, Set.of("-javaagent"));
         assertThat(accepted.findings()).isEmpty();
         assertThat(accepted.notes()).contains("-javaagent (JVM flag) is dropped: no agent");
     }
@@ -383,5 +383,21 @@ script-refuses=1
             assertThat(Path.of(dir, "catamaran/bin/file")).isRegularFile().hasContent("content");
             assertThat(Path.of(dir, "catamaran/.catamaran-stamp")).hasContent("a stamp");
         }
+    }
+
+    @Test
+    void aNacos3ThatIsMoreOpenThanStockNeedsConsent() {
+        Map<String, NodeSettings> open = Map.of("a", settings(false, ""));
+        assertThat(NodeSettings.judge(open, true, true, Set.of()).findings())
+                .extracting(Finding::check)
+                .containsExactly("open-admin-api");
+        CheckResult accepted = NodeSettings.judge(open, true, true, Set.of("open-admin-api"));
+        assertThat(accepted.findings()).isEmpty();
+        assertThat(accepted.notes()).anyMatch(note -> note.startsWith("Security: "));
+        assertThat(NodeSettings.judge(open, true, false, Set.of()).findings()).isEmpty();
+        assertThat(
+                        NodeSettings.judge(Map.of("a", settings(true, "")), true, true, Set.of())
+                                .findings())
+                .isEmpty();
     }
 }

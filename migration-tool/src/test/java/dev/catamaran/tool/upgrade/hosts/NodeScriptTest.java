@@ -140,6 +140,27 @@ class NodeScriptTest {
     }
 
     @Test
+    void aSecretSeedIsPrivateAndReplacedOnlyWhenAsked() throws Exception {
+        assertThat(
+                        bash("umask 022; echo a | %1$s; echo b | %1$s; echo c | %2$s; stat -c %%a $dir/secret-seed"
+                                        .formatted(
+                                                action("secret-seed keep"),
+                                                action("secret-seed replace")))
+                                .out()
+                                .lines())
+                .containsExactly("seed=a", "seed=a", "seed=c", "600");
+    }
+
+    @Test
+    void aCopiedJavaThatDoesNotRunIsNamedAtOnce() throws Exception {
+        assertThat(
+                        bash("mkdir bin; cp /bin/false bin/java; tar -c bin | "
+                                        + action("install-java stamp"))
+                                .error())
+                .contains("own Java does not run on this");
+    }
+
+    @Test
     void rootFollowsNoLinkOfTheServersUser() throws Exception {
         prepare("mkdir -p closed/inside; chmod 0 closed; ln -s ../closed/inside upgrade/catamaran");
         assertThat(bash(action("install-catamaran stamp")).error())
@@ -182,6 +203,7 @@ class NodeScriptTest {
             cat >upgrade/catamaran/bin/catamaran <<END
             #!/bin/bash
             [ \\$1 != serve ] || exec $PWD/jdk/bin/java $PWD/server x /dev/null member dev.catamaran.server.boot.CatamaranServer $home
+            [ \\$1 != companion ] || exec $PWD/jdk/bin/java $PWD/server x /dev/null "\\$@"
             END
             chmod 750 nacos/bin/startup.sh upgrade/catamaran/bin/catamaran; cp nacos/bin/startup.sh nacos-2/bin
             echo old | tee etc/own.properties nacos/target/nacos-server.jar
@@ -250,6 +272,21 @@ class NodeScriptTest {
         assertThat(root.toFile().list()).doesNotContain("upgrade", "nacos-2");
         prepare("env -u JAVA_HOME nacos/bin/startup.sh");
         assertStarts("old given", "member", "new cluster", "new cluster");
+    }
+
+    @Test
+    void aCompanionWithoutAUnitComesBackWithItsMember() throws Exception {
+        startBareHome();
+        inPlace("start-companion", "stop-nacos1", "start-catamaran");
+        assertStarts("old given", "companion", "member");
+        prepare(
+                "kill $(cat upgrade/*.pid); flock upgrade/member.lock true; : >starts;"
+                        + " nacos/bin/startup.sh");
+        await().untilAsserted(
+                        () ->
+                                assertThat(Files.readAllLines(root.resolve("starts")))
+                                        .map(String::strip)
+                                        .containsExactlyInAnyOrder("companion", "member"));
     }
 
     @Test

@@ -145,4 +145,15 @@ class UpgradeJobTest {
             assertThat(ending.report().orElseThrow()).content().contains("ended with exit code 1");
         }
     }
+
+    @Test
+    void aJobKeepsItsLayout() throws Exception {
+        try (Journal journal = Journal.open(JournalPlace.file(folder.resolve("journal")))) {
+            String id =
+                    journal.create(
+                            "upgrade", "anna", "here", new TreeMap<>(Map.of("layout", "in-place")));
+            assertThatThrownBy(() -> job().admit(journal.job(id), false, false))
+                    .hasMessageContaining("layout: in-place");
+        }
+    }
 }

@@ -138,7 +138,8 @@ class TrialStartTest {
                         folder.resolve("nacos"),
                         NODE,
                         Path.of(System.getProperty("java.home")),
-                        folder.resolve("work"));
+                        folder.resolve("work"),
+                        false);
         return catchThrowableOfType(
                 TrialStart.Failure.class,
                 () -> trial.run(Map.of("PATH", System.getenv("PATH")), () -> Credentials.NONE));

@@ -1,0 +1,107 @@
+package dev.catamaran.tool.upgrade.node;
+
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.upgrade.live.HttpCluster;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Content;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the content of a trial server with that of the running one. The running server is read
+ * before and after, and only what stayed the same is compared.
+ */
+public final class TrialContent {
+    /** Reads one server. */
+    interface Source {
+        Content read() throws IOException;
+    }
+
+    private final Source running;
+    private final Optional<Content> before;
+
+    TrialContent(Source running) {
+        this.running = running;
+        this.before = readIfPossible(running);
+    }
+
+    /** Takes the first reading, which must precede any copy of the server's store. */
+    public static TrialContent begin(Member node, String contextPath, Credentials login) {
+        return new TrialContent(source(node.toString(), contextPath, login));
+    }
+
+    private static Source source(String address, String contextPath, Credentials login) {
+        return () -> {
+            try (HttpCluster server = new HttpCluster(contextPath, login, "")) {
+                return server.content().read(address, config -> false);
+            }
+        };
+    }
+
+    /**
+     * A trial can be run by hand beside a stopped server. In a job, the gate insists on a reading.
+     */
+    private static Optional<Content> readIfPossible(Source server) {
+        try {
+            return Optional.of(server.read());
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Says in a sentence what was compared.
+     *
+     * @throws IOException if the trial server lacks anything, or cannot be read
+     */
+    public String requireIn(ServerAddress trial, Credentials login) throws IOException {
+        return requireIn(
+                source(trial.root().replaceFirst("^http://", ""), trial.context(), login),
+                TrialStart.isNacos3(trial));
+    }
+
+    String requireIn(Source trial, boolean nacos3) throws IOException {
+        if (before.isEmpty()) {
+            return "The content was not compared, because the running server cannot be read.";
+        }
+        Content shown = trial.read();
+        Set<ContentKey> differing = before.get().differingIn(shown, false);
+        if (nacos3) {
+            // its trial does not merge the default namespace, and it lists a column md5 that can be
+            // stale
+            differing.removeIf(
+                    key ->
+                            shown.md5(key, true).isPresent()
+                                    || key.config()
+                                            .filter(Content::isInMergedNamespace)
+                                            .isPresent());
+        }
+        if (!differing.isEmpty()) {
+            // a deletion between two pages hides another config, so a difference must show twice
+            differing.retainAll(before.get().differingIn(trial.read(), false));
+            differing.removeAll(before.get().differingIn(running.read(), false));
+        }
+        if (!differing.isEmpty()) {
+            throw new IOException(
+                    "it does not serve what the running server does: %s. Make the settings name the store that the server really uses, or add --accept %s"
+                            .formatted(
+                                    Baseline.some(
+                                            differing.stream()
+                                                    .map(ContentKey::toString)
+                                                    .collect(Collectors.toSet())),
+                                    Content.STORE_DIFFERS));
+        }
+        return "It has the running server's %s."
+                .formatted(
+                        before.get()
+                                .counts(
+                                        shown,
+                                        EnumSet.complementOf(EnumSet.of(ContentKey.Type.BETA))));
+    }
+}
