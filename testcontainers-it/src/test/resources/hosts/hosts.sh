@@ -12,7 +12,7 @@
 #       earlier=ARCHIVE         a Nacos 1.4 that runs in the home first, and gets some records
 #       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
 #       hardened=no|yes         yes: Java 8 only, umask 077, a banner, /tmp as noexec, data on a mount,
-#                               linked logs, and a unit that requires Nacos's
+#                               linked logs, and a unit that requires Nacos's or else a cron watchdog
 #       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
@@ -21,7 +21,7 @@
 #   hosts.sh on DIR N COMMAND...    run as root on host N (1 to 3)
 #   hosts.sh net DIR N COMMAND...   run a program of this machine, such as nft, in host N's network
 #   hosts.sh sql DIR                run the SQL on standard input in the database "nacos"
-#   hosts.sh reboot DIR             shut all hosts down, and boot them again
+#   hosts.sh reboot DIR [N]         shut one host or all down, and boot them again
 #   hosts.sh down DIR               end everything, and keep the logs in DIR/logs
 #
 # DIR/ssh_config logs in as "operator", who may use sudo and has umask 027, also under sudo.
@@ -29,7 +29,7 @@
 # The Nacos users are "nacos" (admin) and "application", both with the password "test-password".
 set -euo pipefail
 
-PACKAGES=systemd,systemd-sysv,dbus,openssh-server,sudo,procps,iproute2,curl,nftables,iptables
+PACKAGES=systemd,systemd-sysv,dbus,openssh-server,sudo,procps,iproute2,curl,nftables,iptables,cron
 # Named after its packages, so that a change of them builds a new one.
 ROOTFS=${CATAMARAN_HOSTS_CACHE:-/var/cache/catamaran-hosts}/rootfs-$(echo $PACKAGES | sha256sum | cut -c1-8)
 NET=10.42.0
@@ -228,8 +228,21 @@ harden() {
         '[Install]' WantedBy=multi-user.target >"$root/etc/systemd/system/gateway.service"
 }
 
+add_watchdog() {
+    local root=$dir/host$1/root
+    cat >"$root/usr/local/bin/nacos-watchdog" <<SCRIPT
+#!/bin/sh
+export JAVA_HOME=$JAVA8 JAVA_OPT='$java_opt' JAVA_TOOL_OPTIONS='${CATAMARAN_IT_JAVA_OPTIONS:-}'
+cd /opt/nacos
+pgrep -f /opt/nacos/target/nacos-server.jar || { bin/startup.sh -m $mode; sleep 1; }
+SCRIPT
+    chmod 755 "$root/usr/local/bin/nacos-watchdog"
+    printf '%s nacos flock -on /opt/nacos /usr/local/bin/nacos-watchdog >/dev/null 2>&1\n' @reboot '* * * * *' >"$root/etc/cron.d/nacos"
+}
+
 reboot_hosts() {
     . "$dir/boot-options"
+    HOSTS=${1:-$HOSTS}
     for n in $HOSTS; do
         printf 'DefaultEnvironment="JAVA_TOOL_OPTIONS=%s"\n' "${CATAMARAN_IT_JAVA_OPTIONS:-}" >>"$dir/host$n/root/etc/systemd/system.conf"
         kill -RTMIN+4 "$(init_pid "$n")"
@@ -438,6 +451,7 @@ up() {
     [ -z "$earlier" ] || grow
     [ "$aged" = no ] || age
     [ "$hardened/$start" != yes/unit ] || for n in $HOSTS; do on "$n" systemctl enable --quiet --now gateway; done
+    [ "$hardened/$start" != yes/script ] || for n in $HOSTS; do add_watchdog "$n"; done
     [ "$storage" = mysql ] || run "$(dirname "$0")/../node/nacos-users.sh" "$NET.11:8848"
     echo "Nacos is up at port 8848 of the hosts $HOSTS; ssh -F $dir/ssh_config"
 }
@@ -482,7 +496,7 @@ app) exec nsenter --net="/run/netns/$name-app" "$@" ;;
 on) on "$@" ;;
 net) exec nsenter --net="/run/netns/$name-$1" "${@:2}" ;;
 sql) sql "$@" nacos ;;
-reboot) reboot_hosts ;;
+reboot) reboot_hosts "$@" ;;
 down) down ;;
 *) usage ;;
 esac

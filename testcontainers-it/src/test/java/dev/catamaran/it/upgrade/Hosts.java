@@ -59,6 +59,10 @@ final class Hosts implements AutoCloseable {
         execute(new ProcessBuilder(script("reboot", List.of())));
     }
 
+    void reboot(int host) throws IOException {
+        execute(new ProcessBuilder(script("reboot", List.of("" + host))));
+    }
+
     Path sshConfig() {
         return folder.resolve("ssh_config");
     }

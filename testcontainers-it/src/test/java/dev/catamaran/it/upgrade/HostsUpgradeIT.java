@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,9 +142,10 @@ class HostsUpgradeIT {
                     init(run);
                     checkNamesABlockedPort(run);
                     gateNamesLostContent(run);
-                    for (PlantedFault fault : PlantedFault.values()) {
-                        isUndone(run, fault);
-                    }
+                    isUndone(run, PlantedFault.WRONG_TOKEN_SECRET);
+                    isUndone(run, PlantedFault.MEMBER_ENDS);
+                    rebootInTheSoak(run, installation);
+                    isUndone(run, PlantedFault.WRONG_DATABASE_PASSWORD);
                     finishDespiteADroppedConnection(run);
                     run.probe("after");
                     run.audit();
@@ -152,6 +154,30 @@ class HostsUpgradeIT {
                     run.softly.assertThat(run.figures().failed(Kind.PROBE)).as("probes").isEmpty();
                     installation.assertAfterCleanupAndReboot("2.5.1");
                 });
+    }
+
+    /** The driver may stop at the outage. The next run must then go on without any repair. */
+    private static void rebootInTheSoak(HostsRun run, SameInstallation installation)
+            throws IOException {
+        long from = System.currentTimeMillis();
+        AtomicBoolean rebooted = new AtomicBoolean();
+        Tool ended =
+                run.driver.run(
+                        Map.of(),
+                        running -> {
+                            if (running.text().contains("of the soak are left")
+                                    && !rebooted.getAndSet(true)) {
+                                run.assertFewMissed("up to the soak", run.figures().since(from));
+                                installation.rebootMemberAndCompanion(1);
+                            }
+                        },
+                        "upgrade",
+                        FILE,
+                        "--until",
+                        "soak");
+        run.softly.assertThat(rebooted).as("a reboot in the soak").isTrue();
+        run.softly.assertThat(ended.text()).doesNotContain("undoing");
+        run.audit();
     }
 
     /** Nacos 1.x does not use this port, so the cluster looks healthy. */
@@ -163,13 +189,18 @@ class HostsUpgradeIT {
                         + " };"
                         + " add rule ip fault input ip saddr %s tcp dport 9849 drop"
                                 .formatted(Hosts.ip(1)));
+        run.hosts.nft(
+                1,
+                "add table ip fault; add chain ip fault input { type filter hook input priority 0; }; add rule ip fault input ip saddr %s tcp dport 8858 drop"
+                        .formatted(Hosts.OPERATOR_IP));
         Tool check = run.driver.run(Map.of(), running -> {}, "upgrade", "check", FILE, "--json");
+        run.hosts.nft(1, "delete table ip fault");
         run.hosts.nft(2, "delete table ip fault");
         run.softly.assertThat(check.awaitExit()).as("blocked port: exit code").isEqualTo(3);
         run.softly
                 .assertThat(Files.readString(check.out()))
                 .as("blocked port: findings")
-                .contains(Hosts.ip(2) + ":9849");
+                .contains(Hosts.ip(2) + ":9849", Hosts.ip(1) + ":8858");
     }
 
     private static void gateNamesLostContent(HostsRun run) throws IOException {

@@ -53,16 +53,29 @@ class RollingUpgradeIT {
     void from203WithFaults() throws IOException {
         HostsRun.play(
                 "roll-2.0.3-faults",
-                aged("2.0.3"),
+                hardened("2.0.3"),
                 run -> {
                     run.prepareRoll();
+                    run.driver.keepLayout();
+                    run.driver.keepDefaultSettle();
                     init(run, TARGET);
                     undoABadNode(run);
                     long from = System.currentTimeMillis();
                     killWhilePushesAreHeld(run);
-                    run.softly.assertThat(run.upgradeDirectly()).contains("resuming job");
-                    run.assertRelease(TARGET);
-                    run.judgeRoll("the killed and the resumed run", from);
+                    run.softly.assertThat(rollAndJudge(run, from)).contains("resuming job");
+                });
+    }
+
+    @Test
+    @Upgrades(value = "rolling, 2.0.3 to 2.5", on = UpgradePlatform.HOSTS)
+    void from203InASeparateHomeAndRestarted() throws IOException {
+        HostsRun.play(
+                "roll-2.0.3-restart",
+                aged("2.0.3"),
+                run -> {
+                    run.prepareRoll();
+                    init(run, TARGET);
+                    run.roll(TARGET);
                     assertEnabledUnits(run, "nacos-" + TARGET);
                     restartWithAChangedSetting(run);
                 });
@@ -153,12 +166,16 @@ class RollingUpgradeIT {
         run.prepareRoll();
         run.driver.keepDefaultSettle();
         init(run, TARGET);
-        long from = System.currentTimeMillis();
-        Tool ended = run.driver.expect(0, "upgrade", FILE, "--yes");
         run.softly
-                .assertThat(ended.text())
+                .assertThat(rollAndJudge(run, System.currentTimeMillis()))
                 .as("the clients")
                 .contains("Nacos-Java-Client 2.5.2 over gRPC", "Nacos-Java-Client 1.4.7 over HTTP");
+        installation.assertAfterCleanupAndReboot(TARGET);
+    }
+
+    /** Rolls in place, judges the time since {@code from}, and returns the driver's output. */
+    private static String rollAndJudge(HostsRun run, long from) throws IOException {
+        Tool ended = run.driver.expect(0, "upgrade", FILE, "--yes");
         noteRestarts(run, from);
         run.finish(ended);
         auditAftermath(run, from);
@@ -169,7 +186,7 @@ class RollingUpgradeIT {
                 .assertThat(run.figures().since(from).failedCalls().size())
                 .as("failed SDK calls")
                 .isLessThanOrEqualTo(FAILED_CALLS);
-        installation.assertAfterCleanupAndReboot(TARGET);
+        return ended.text();
     }
 
     private static void auditAftermath(HostsRun run, long from) throws IOException {
@@ -265,7 +282,7 @@ class RollingUpgradeIT {
     /** The first new server starts, and then ends. No check can see the fault. */
     private static void undoABadNode(HostsRun run) throws IOException {
         long from = System.currentTimeMillis();
-        String dropIn = "/etc/systemd/system/nacos-" + TARGET + ".service.d";
+        String dropIn = "/etc/systemd/system/nacos.service.d";
         for (int host : Hosts.NUMBERS) {
             run.hosts.on(
                     host,
@@ -274,11 +291,12 @@ class RollingUpgradeIT {
                     : >/run/fault-times
                     cat >%1$s/fault.conf <<'END'
                     [Service]
-                    ExecStartPost=+systemd-run sh -c 'until curl -fs %2$s:8848/nacos/v1/ns/operator/metrics; do sleep 1; done; sleep 5; date +%%%%s000 >/run/fault-times; systemctl kill --kill-who=main -s KILL nacos-%3$s'
+                    ExecStartPost=+systemd-run sh -c 'grep -q catamaran.env /opt/nacos/bin/startup.sh || exit 0; until curl -fs %2$s:8848/nacos/v1/ns/operator/metrics; do sleep 1; done; sleep 5; date +%%%%s000 >/run/fault-times; systemctl kill --kill-who=main -s KILL nacos'
                     Restart=no
                     END
+                    systemctl daemon-reload
                     """
-                            .formatted(dropIn, Hosts.ip(host), TARGET));
+                            .formatted(dropIn, Hosts.ip(host)));
         }
         run.expectUndo(
                 "SERVER_ENDS",

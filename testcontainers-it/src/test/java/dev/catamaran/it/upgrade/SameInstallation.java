@@ -14,8 +14,7 @@ import java.util.List;
 final class SameInstallation {
     private static final String SET_UP =
             """
-            systemctl cat nacos gateway
-            systemctl is-active nacos gateway
+            cat /etc/cron.d/nacos 2>/dev/null || { systemctl cat nacos gateway; systemctl is-active nacos gateway; }
             ls /opt /etc/systemd/system /etc/systemd/system/multi-user.target.wants
             readlink /opt/nacos/logs "/proc/$(pgrep -ox java)/exe"
             pgrep -cx java
@@ -27,10 +26,18 @@ final class SameInstallation {
 
     private static final String GATEWAY = "systemctl show -p MainPID gateway";
 
+    /** Without a unit, the lock keeps the watchdog from starting a second server. */
+    private static final String RESTART =
+            """
+            [ -e /etc/cron.d/nacos ] || exec systemctl restart nacos
+            runuser -u nacos -- flock -o /opt/nacos sh -ec '/opt/nacos/bin/shutdown.sh
+                while pgrep -x java; do sleep 1; done; /usr/local/bin/nacos-watchdog' >/dev/null 2>&1
+            """;
+
     private final HostsRun run;
     private final List<Integer> hosts;
     private final List<String> before;
-    private final List<String> gateways;
+    private List<String> gateways;
 
     /** Reads the hosts before the upgrade. */
     SameInstallation(HostsRun run, List<Integer> hosts) throws IOException {
@@ -57,13 +64,11 @@ final class SameInstallation {
     }
 
     /**
-     * Ends the applications, cleans up, reboots every host, and restarts one server by its unit.
+     * Ends the applications, cleans up, reboots every host, and restarts one server as its operator
+     * would.
      */
     void assertAfterCleanupAndReboot(String release) throws IOException {
-        run.softly
-                .assertThat(onAll(GATEWAY))
-                .as("the dependent units' processes")
-                .isEqualTo(gateways);
+        assertDependentsKeptRunning();
         run.stopApplications();
         List<String> content = content();
         run.driver.expect(5, "upgrade", "cleanup", FILE);
@@ -71,8 +76,8 @@ final class SameInstallation {
         run.note("rebooting");
         run.hosts.reboot();
         awaitContent(content);
-        run.note("systemctl restart nacos");
-        run.hosts.on(1, "systemctl restart nacos");
+        run.note("the operator's restart");
+        run.hosts.on(1, RESTART);
         awaitContent(content);
         run.assertRelease(release);
         run.softly.assertThat(onAll(SET_UP)).as("the set-up").containsExactlyElementsOf(before);
@@ -97,5 +102,35 @@ final class SameInstallation {
                 .pollInterval(Duration.ofSeconds(3))
                 .ignoreExceptions()
                 .until(this::content, expected::equals);
+    }
+
+    private void assertDependentsKeptRunning() throws IOException {
+        run.softly
+                .assertThat(onAll(GATEWAY))
+                .as("the dependent units' processes")
+                .isEqualTo(gateways);
+    }
+
+    /** Reboots a host, and waits until its member and the companion answer again. */
+    void rebootMemberAndCompanion(int host) throws IOException {
+        assertDependentsKeptRunning();
+        run.note("rebooting host " + host);
+        run.hosts.reboot(host);
+        await("the member and the companion")
+                .atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
+                .untilAsserted(
+                        () ->
+                                run.hosts.on(
+                                        host,
+                                        "curl -fsm 5 localhost:8848/catamaran/v1/healthz/ready;"
+                                                + " curl -fsm 5"
+                                                + " localhost:8858/nacos/v1/console/server/state"));
+        run.softly
+                .assertThat(run.hosts.on(host, "pgrep -af '[D]nacos.home=/opt/nacos ' || true"))
+                .as("the old Nacos")
+                .isEmpty();
+        gateways = onAll(GATEWAY);
     }
 }

@@ -8,6 +8,7 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,26 @@ class SingleServerIT {
                 run -> {
                     run.addGrpcApplications();
                     play(run, "2.0.4");
+                });
+    }
+
+    @Test
+    @Upgrades(value = "single, 1.4.1 to 2.5", on = UpgradePlatform.HOSTS)
+    void from141InPlaceWithAWatchdog() throws IOException {
+        HostsRun.play(
+                "single-1.4.1",
+                stock(
+                        "1.4.1",
+                        HostsUpgradeIT.OLD_FORM_SIZE,
+                        "logins=file",
+                        "mode=standalone",
+                        "storage=derby",
+                        "start=script",
+                        "hardened=yes"),
+                run -> {
+                    SameInstallation installation = new SameInstallation(run, List.of(1));
+                    play(run, "1.4.1");
+                    installation.assertAfterCleanupAndReboot("2.5.1");
                 });
     }
 
