@@ -27,6 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ImageVariables {
 
     private static final String AUTH = "nacos.core.auth.";
+    private static final String BASE_DIR = "server.tomcat.basedir";
+    private static final String PLATFORM = "spring.datasource.platform";
     private static final String LOOPBACK = "127.0.0.1";
 
     private static final Map<String, String> VARIABLE_OF_KEY =
@@ -143,7 +145,14 @@ public final class ImageVariables {
             settings.put(NacosProperties.LOGINS, "false");
         }
         SortedMap<String, String> variables = alone(settings);
-        variables.putAll(Map.of("JVM_XMS", "192m", "JVM_XMN", "128m"));
+        if (TrialHeap.fitsIn(process.command().heapMb())) {
+            variables.putAll(
+                    Map.of(
+                            "JVM_XMS",
+                            TrialHeap.INITIAL_MB + "m",
+                            "JVM_XMN",
+                            TrialHeap.YOUNG_MB + "m"));
+        }
         return variables;
     }
 
@@ -164,6 +173,14 @@ public final class ImageVariables {
     private SortedMap<String, String> variables(SortedMap<String, String> settings) {
         SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
         settings.put("server.port", port());
+        // a mounted file of an earlier release stays in force, and has an empty value that later
+        // ones refuse
+        if (old.source(BASE_DIR).isPresent() && old.get(BASE_DIR).isEmpty()) {
+            settings.put(BASE_DIR, "file:.");
+        }
+        if (DatabaseSettings.of(process).embedded() && old.get(PLATFORM).isPresent()) {
+            settings.put(PLATFORM, "");
+        }
         if (nacos3) {
             Nacos3Settings.convert(settings, derived.carried().properties(), seed);
         }

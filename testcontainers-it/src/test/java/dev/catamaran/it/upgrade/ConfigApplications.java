@@ -92,19 +92,22 @@ final class ConfigApplications implements AutoCloseable {
             publish(servers.get(0), new Config(config.dataId(), ""), 0);
             if (!config.betaIp().isEmpty()) {
                 awaitRelease(config);
-publish(servers.get(0), config, 0);
+                publish(servers.get(0), config, 0);
             }
         }
     }
 
     /** Nacos 1.4.1 never caches a release whose beta is published while that task still waits. */
-private void awaitRelease(Config config) {
-Map<String, String> query = Map.of("dataId", config.dataId(), "group", "DEFAULT_GROUP");
-for (Server server : servers) {
-await(server.name() + " to serve " + config.dataId()).atMost(START_LIMIT).until(() -> server.api().get("/v1/cs/configs", query).isOk());
-}}
+    private void awaitRelease(Config config) {
+        Map<String, String> query = Map.of("dataId", config.dataId(), "group", "DEFAULT_GROUP");
+        for (Server server : servers) {
+            await(server.name() + " to serve " + config.dataId())
+                    .atMost(START_LIMIT)
+                    .until(() -> server.api().get("/v1/cs/configs", query).isOk());
+        }
+    }
 
-/** Starts the beta releases, through each server in turn, and a poller for each member. */
+    /** Starts the beta releases, through each server in turn, and a poller for each member. */
     void startOperator() {
         keepPublishing(
                 "the operator",

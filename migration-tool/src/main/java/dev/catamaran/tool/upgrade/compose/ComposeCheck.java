@@ -118,7 +118,9 @@ final class ComposeCheck {
 
     /** Images of earlier Catamaran releases do not, and existing upgrade files name them. */
     static boolean rebuildsLogs(String image) throws IOException, InterruptedException {
-        return Docker.shellIn(image).text("catamaran upgrade home --help").contains("rebuild-logs");
+        return Docker.shellIn(image)
+                .text("catamaran --version && catamaran upgrade home --help")
+                .contains("rebuild-logs");
     }
 
     /**
@@ -208,7 +210,7 @@ final class ComposeCheck {
                     address,
                     "unreadable-settings",
                     String.valueOf(e.getMessage()),
-                    "repair that, or " + ComposeFindings.BY_HAND);
+                    "repair that, or " + Finding.OTHER_WAYS);
         }
     }
 

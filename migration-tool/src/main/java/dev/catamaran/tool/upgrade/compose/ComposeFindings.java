@@ -18,9 +18,6 @@ import tools.jackson.databind.JsonNode;
 /** Decides from a service and its container what would stop the upgrade. Pure. */
 final class ComposeFindings {
 
-    static final String BY_HAND =
-            "write the commands yourself: catamaran upgrade init --for compose";
-
     /** Keys with which a service starts otherwise than the images expect. */
     private static final List<String> UNSUPPORTED_KEYS =
             List.of("entrypoint", "command", "network_mode", "read_only", "volumes_from");
@@ -80,11 +77,17 @@ final class ComposeFindings {
         JsonNode definition = model.service(service);
         for (String key : UNSUPPORTED_KEYS) {
             if (definition.hasNonNull(key)) {
-                add("unsupported", "the service %s sets %s".formatted(service, key), BY_HAND);
+                add(
+                        "unsupported",
+                        "the service %s sets %s".formatted(service, key),
+                        Finding.OTHER_WAYS);
             }
         }
         if (!container.json().at("/Config/User").asString("").matches("|(root|0)(:.*)?")) {
-            add("unsupported", service + " does not run as root, as the images do", BY_HAND);
+            add(
+                    "unsupported",
+                    service + " does not run as root, as the images do",
+                    Finding.OTHER_WAYS);
         }
         for (String mount : model.mounts(service)) {
             if (UNSUPPORTED_MOUNT.matcher(mount).matches()) {
@@ -92,7 +95,7 @@ final class ComposeFindings {
                         "unsupported",
                         "the service %s mounts %s, which the next images cannot share"
                                 .formatted(service, mount),
-                        "mount only data, logs and single files, or " + BY_HAND);
+                        "mount only data, logs and single files, or " + Finding.OTHER_WAYS);
             }
         }
         if (definition.path("volumes").valueStream().anyMatch(ComposeFindings::isDataInMemory)

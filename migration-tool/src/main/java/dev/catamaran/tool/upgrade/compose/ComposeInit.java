@@ -47,10 +47,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image, Li
         } catch (InvalidFileException e) {
             findings.add(
                     new Finding(
-                            "",
-                            "unsupported",
-                            String.valueOf(e.getMessage()),
-                            ComposeFindings.BY_HAND));
+                            "", "unsupported", String.valueOf(e.getMessage()), Finding.OTHER_WAYS));
         }
         throw StepFailedException.of("no file was written", findings);
     }
@@ -163,7 +160,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image, Li
                         .filter(variables -> !"standalone".equals(variables.get("MODE")))
                         .map(variables -> variables.getOrDefault("NACOS_SERVERS", "").strip())
                         .filter(servers -> !servers.isEmpty())
-                        .map(servers -> Stream.of(servers.split("\\s+")).sorted().toList())
+                        .map(servers -> Stream.of(servers.split("[\\s,]+")).sorted().toList())
                         .distinct()
                         .toList();
         List<Container> standalone =
@@ -213,7 +210,7 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image, Li
                                 "no running container of the project has this name or address",
                                 "start it. If the servers are on several machines or use the"
                                         + " machine's addresses, "
-                                        + ComposeFindings.BY_HAND));
+                                        + Finding.OTHER_WAYS));
             }
         }
         return services;

@@ -179,11 +179,16 @@ final class HostFindings {
 
     /** Why the driver cannot replace this process, whatever the file says. */
     static Optional<Finding> unmanaged(String address, Facts facts) {
-        String remedy =
-                "write the commands yourself: catamaran upgrade init --for systemd or compose";
+
         if (facts.is("container")) {
             return Optional.of(
-                    new Finding(address, "container", "Nacos runs in a container", remedy));
+                    new Finding(
+                            address,
+                            "container",
+                            "Nacos runs in a container",
+                            "use catamaran upgrade init with --compose or --statefulset. Without"
+                                    + " either, "
+                                    + Finding.OTHER_WAYS));
         }
         if (facts.text("unit").equals(Hosts.NONE)
                 && !NO_SUPERVISOR.contains(facts.text("parent"))) {
@@ -193,7 +198,9 @@ final class HostFindings {
                             "supervisor",
                             "Nacos is a child of %s, which may start it again"
                                     .formatted(facts.text("parent")),
-                            remedy));
+                            "take Nacos out of that supervisor, and start it by bin/startup.sh or a"
+                                    + " systemd unit, one server at a time. Or "
+                                    + Finding.OTHER_WAYS));
         }
         return Optional.empty();
     }

@@ -118,8 +118,8 @@ public record HostsInit(
             UpgradeFileReader.parse("the new file", text);
         } catch (InvalidFileException e) {
             throw new StepFailedException(
-                    "what the hosts reported cannot be used (%s) Write the commands yourself: catamaran upgrade init --for systemd"
-                            .formatted(e.getMessage()));
+                    "what the hosts reported cannot be used (%s) Repair that, or %s"
+                            .formatted(e.getMessage(), Finding.OTHER_WAYS));
         }
         return text;
     }

@@ -11,6 +11,7 @@ enum Kind {
     CLAIM("PersistentVolumeClaim", "v1", "persistentvolumeclaims"),
     SERVICE_ACCOUNT("ServiceAccount", "v1", "serviceaccounts"),
     STATEFUL_SET("StatefulSet", "apps/v1", "statefulsets"),
+    DEPLOYMENT("Deployment", "apps/v1", "deployments"),
     JOB("Job", "batch/v1", "jobs"),
     DISRUPTION_BUDGET("PodDisruptionBudget", "policy/v1", "poddisruptionbudgets"),
     AUTOSCALER("HorizontalPodAutoscaler", "autoscaling/v1", "horizontalpodautoscalers"),

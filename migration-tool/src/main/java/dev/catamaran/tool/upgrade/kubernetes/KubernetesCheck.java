@@ -218,7 +218,7 @@ final class KubernetesCheck {
                     address,
                     "unreadable-settings",
                     String.valueOf(e.getMessage()),
-                    "repair that, or " + WorkloadFindings.BY_HAND);
+                    "repair that, or " + Finding.OTHER_WAYS);
         }
     }
 

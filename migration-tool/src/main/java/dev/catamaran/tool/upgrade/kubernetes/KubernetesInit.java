@@ -46,16 +46,24 @@ public record KubernetesInit(
         } catch (InvalidFileException e) {
             findings.add(
                     new Finding(
-                            "",
-                            "unsupported",
-                            String.valueOf(e.getMessage()),
-                            WorkloadFindings.BY_HAND));
+                            "", "unsupported", String.valueOf(e.getMessage()), Finding.OTHER_WAYS));
         }
         throw StepFailedException.of("no file was written", findings);
     }
 
     private Optional<NewFile> read(Kubectl kubectl, List<Finding> findings)
             throws IOException, InterruptedException, InvalidFileException {
+        if (kubectl.find(Kind.STATEFUL_SET, statefulSet).isEmpty()
+                && kubectl.find(Kind.DEPLOYMENT, statefulSet).isPresent()) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "unsupported",
+                            statefulSet
+                                    + " is a Deployment, and the driver manages only StatefulSets",
+                            Finding.OTHER_WAYS));
+            return Optional.empty();
+        }
         JsonNode set = kubectl.get(Kind.STATEFUL_SET, statefulSet);
         if (kubectl.find(Kind.DISRUPTION_BUDGET, new ObjectNames(statefulSet).upgrade())
                 .isPresent()) {

@@ -16,9 +16,6 @@ import tools.jackson.databind.JsonNode;
 /** Decides from a StatefulSet and the objects around it what would stop the upgrade. */
 final class WorkloadFindings {
 
-    static final String BY_HAND =
-            "write the commands yourself: catamaran upgrade init --for kubectl";
-
     /** The driver cannot see whether these are settled, so the operator says so by --accept. */
     static final Set<String> ACCEPTABLE = Set.of("gitops", "network-policy");
 
@@ -205,7 +202,7 @@ final class WorkloadFindings {
 
     private void unsupported(boolean applies, String what) {
         if (applies) {
-            add("unsupported", "the StatefulSet " + what, BY_HAND);
+            add("unsupported", "the StatefulSet " + what, Finding.OTHER_WAYS);
         }
     }
 

@@ -37,6 +37,7 @@ final class ScratchCopy implements AutoCloseable {
     private final Properties settings = new Properties();
     private boolean keepLogs;
     private boolean standalone;
+    private int heapMb;
 
     private ScratchCopy(Path folder) {
         this.folder = folder;
@@ -97,7 +98,9 @@ final class ScratchCopy implements AutoCloseable {
         if (isNacos3()) {
             settings.putAll(Nacos3Settings.forTrial());
         }
-        standalone = DatabaseSettings.read(home, environment).standalone();
+        DatabaseSettings old = DatabaseSettings.read(home, environment);
+        standalone = old.standalone();
+        heapMb = old.process().map(process -> process.command().heapMb()).orElse(0);
 
         try (OutputStream out = Files.newOutputStream(file)) {
             settings.store(out, null);
@@ -135,6 +138,10 @@ final class ScratchCopy implements AutoCloseable {
 
     boolean isNacos3() {
         return settings.containsKey(Nacos3Settings.PORT);
+    }
+
+    int heapMb() {
+        return heapMb;
     }
 
     boolean isStandalone() {

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.tool.companion.Nacos3Settings;
+import dev.catamaran.tool.companion.TrialHeap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +24,8 @@ final class ScriptedServer implements AutoCloseable {
             set -a
             [ ! -f conf/catamaran.env ] || . conf/catamaran.env
             JAVA_OPT="$JAVA_OPT -XX:TieredStopAtLevel=1 $*"
-            CUSTOM_NACOS_MEMORY="$CUSTOM_NACOS_MEMORY -Xms192m -Xmn128m"
-            [ -z "$_JAVA_OPTIONS" ] || _JAVA_OPTIONS="$_JAVA_OPTIONS -Xms192m -Xmn128m"
+            CUSTOM_NACOS_MEMORY="$CUSTOM_NACOS_MEMORY $TRIAL_HEAP"
+            [ -z "$_JAVA_OPTIONS" ] || _JAVA_OPTIONS="$_JAVA_OPTIONS $TRIAL_HEAP"
             set +a -m
             bash bin/startup.sh -m "$TRIAL_MODE" </dev/null &
             group=$!
@@ -79,6 +80,7 @@ final class ScriptedServer implements AutoCloseable {
         builder.environment().keySet().retainAll(INHERITED);
         builder.environment().put("JAVA_HOME", javaHome.toAbsolutePath().toString());
         builder.environment().put("TRIAL_MODE", copy.isStandalone() ? "standalone" : "cluster");
+        builder.environment().put("TRIAL_HEAP", TrialHeap.flags(copy.heapMb()));
         return new ScriptedServer(builder.start());
     }
 

@@ -12,6 +12,14 @@ import java.util.Optional;
  */
 public record Finding(String node, String check, String evidence, String remedy) {
 
+    /**
+     * The remedy for a set-up that the driver cannot manage. It holds in every way of upgrading.
+     */
+    public static final String OTHER_WAYS =
+            "start the target beside it, and move there with catamaran migrate --include all and"
+                + " catamaran bridge. Only a cluster of 1.x can also be upgraded with commands of"
+                + " your own; see catamaran upgrade init --help";
+
     public String text() {
         return "%s%s: %s\n    Do: %s"
                 .formatted(check, node.isEmpty() ? "" : " at " + node, evidence, remedy);

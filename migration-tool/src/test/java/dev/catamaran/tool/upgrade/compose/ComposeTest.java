@@ -148,6 +148,14 @@ class ComposeTest {
                                 "nacos3:8848", "nacos3"));
         assertThat(findings).isEmpty();
 
+        String commas = CONTAINER.replace("8848 ", "8848,");
+        assertThat(commas).isNotEqualTo(CONTAINER);
+        assertThat(
+                        ComposeInit.services(
+                                "p",
+                                List.of(container(commas, 1), container(commas, 2), all.get(2)),
+                                findings))
+                .hasSize(3);
         ComposeInit.services("p", all.subList(0, 2), findings);
         ComposeInit.services("p", List.of(), findings);
         ComposeInit.services(

@@ -220,4 +220,18 @@ class ContainerSettingsTest {
         SecretSeed.create(saved);
         return container.read().forRelease("3.0.3", SecretSeed.read(saved)).nacos2();
     }
+
+    @Test
+    void aTrialKeepsTheFlagsOfASmallHeap() throws Exception {
+        assertThat(container.read().trial()).containsEntry("JVM_XMS", "192m");
+        container.options.addAll(List.of("-Xms128m", "-Xmx128m"));
+        assertThat(container.read().trial()).containsEntry("JVM_XMS", "128m");
+    }
+
+    @Test
+    void valuesThatOnlyTheOldReleaseTakesAreOverridden() throws Exception {
+        container.options.addAll(List.of("-Dserver.tomcat.basedir=", "-Dnacos.standalone=true"));
+        assertThat(container.read().nacos2().get("SPRING_APPLICATION_JSON"))
+                .contains("basedir\":\"file:.", "datasource.platform\":\"\"");
+    }
 }
