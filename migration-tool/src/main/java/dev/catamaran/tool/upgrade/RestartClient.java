@@ -36,10 +36,11 @@ public interface RestartClient {
 
     void move(List<ClientMove> moves) throws IOException;
 
-    /**
-     * Whether a server still has a replica of any of these connections; false if it cannot tell.
-     */
-    boolean remembers(String address, Set<String> connections) throws IOException;
+    /** Those of these connections of which a server has a replica; none if it cannot tell. */
+Set<String> replicas(String address, Set<String> connections) throws IOException;
+
+/** Has a server drop its replicas of other servers' connections, so that it gets them anew. */
+void dropReplicas(String address, Set<String> connections) throws IOException;
 
     /** How many instances a server holds, also while its lists are frozen; 0 if it cannot tell. */
     long instanceCount(String address) throws IOException;

@@ -56,6 +56,14 @@ class RestartSequenceTest {
     }
 
     @Test
+void aPausedRollLeavesNoReplicaThatNacos22WouldExpire() {
+run.until = Optional.of("roll-1");
+assertThat(run.upgrade().outcome()).isEqualTo(Outcome.PAUSED);
+assertThat(cluster.restarts.connections.keySet()).anyMatch(id -> id.endsWith("'"));
+assertThat(cluster.restarts.staleReplicas).isEmpty();
+}
+
+@Test
     void pushesAndPortsReturnWithinAMinuteOfAKillAtAnyChange() {
         int held = 0;
         for (int change = 0; change < 120; change++) {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.stream.Collectors;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -50,6 +51,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     final Set<ServiceKey> rebuilt = new HashSet<>();
 
+/** Server and connection of each replica that Nacos 2.2 will expire although its client lives. */
+final Set<List<String>> staleReplicas = new HashSet<>();
+
+
     /** How long the clients take to register again after a move. */
     long registrationMs = 4_000;
 
@@ -63,7 +68,8 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     private final Map<String, Long> timers = new HashMap<>();
     private final Map<String, Long> configsCurrentAtMs = new HashMap<>();
     private final Map<String, Long> editsExpireAtMs = new HashMap<>();
-    private long registeredAgainAtMs;
+    private final Map<String, Long> replicatedAtMs = new HashMap<>();
+private long registeredAgainAtMs;
     private boolean watchdogWaits;
 
     SimulatedRestarts(SimulatedCluster cluster) {
@@ -148,6 +154,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         cluster.forbid(!holdingPushes.containsAll(nacosServers()), "consumers saw a client leave");
         connections.remove(id);
         connections.put(id + "'", server);
+nacosServers().stream().filter(one -> !one.equals(server) && cluster.machine(one).version.startsWith("2.2.")).forEach(one -> staleReplicas.add(List.of(one, id + "'")));
         registeredAgainAtMs = cluster.nowMs() + registrationMs;
         nacosServers().forEach(one -> editsExpireAtMs.putIfAbsent(one, cluster.nowMs() + 60_000));
     }
@@ -218,9 +225,21 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
-    public boolean remembers(String address, Set<String> ids) {
-        return false;
-    }
+    public Set<String> replicas(String address, Set<String> ids) {
+return ids.stream().filter(id -> connections.containsKey(id) && !lacksReplicas(address)).collect(Collectors.toSet());
+}
+
+private boolean lacksReplicas(String address) { return replicatedAtMs.getOrDefault(address, 0L) > cluster.nowMs(); }
+
+@Override
+public void dropReplicas(String address, Set<String> ids) {
+if (!ids.isEmpty()) {
+cluster.forbid(!holdingPushes.contains(address), "consumers saw a replica go");
+cluster.forbid(connections(address).stream().anyMatch(ids::contains), "a client's instances were ended");
+ids.forEach(id -> staleReplicas.remove(List.of(address, id)));
+replicatedAtMs.put(address, cluster.nowMs() + 5_000);
+editsExpireAtMs.putIfAbsent(address, cluster.nowMs() + 60_000);
+}}
 
     @Override
     public long instanceCount(String address) throws IOException {
@@ -237,7 +256,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     public void setPushes(String address, boolean on) throws IOException {
         cluster.reach(address);
         cluster.forbid(
-                on && cluster.nowMs() < registeredAgainAtMs, "consumers missed moving clients");
+                on && (cluster.nowMs() < registeredAgainAtMs || lacksReplicas(address)), "consumers missed moving clients");
         cluster.change(
                 "pushes " + on,
                 () -> {

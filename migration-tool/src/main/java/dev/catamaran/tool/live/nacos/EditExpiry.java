@@ -37,13 +37,12 @@ public record EditExpiry(LiveServer server) {
     /** Fails unless the server takes the calls of {@link #cancel}. */
     public void requireAccess() throws IOException {
         try (GrpcConnection connection = new GrpcConnection(server)) {
-            requireSuccess(connection.request("HealthCheckRequest", Map.of()));
+            connection.requireAnswer();
         }
     }
 
     /** Keeps the edits of these instances. Hold pushes meanwhile, or consumers see them twice. */
-    public void cancel(Collection<InstanceKey> instances) throws IOException {
-        try (GrpcConnection connection = new GrpcConnection(server)) {
+    public void cancel(Collection<InstanceKey> instances) throws IOException { try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
             Parallel.map(
                     instances.stream()
                             .collect(Collectors.groupingBy(InstanceKey::service))
@@ -75,8 +74,7 @@ public record EditExpiry(LiveServer server) {
     }
 
     /** Schedules the deletion again, for instances that have ended. */
-    public void schedule(Collection<InstanceKey> instances) throws IOException {
-        try (GrpcConnection connection = new GrpcConnection(server)) {
+    public void schedule(Collection<InstanceKey> instances) throws IOException { try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
             for (InstanceKey instance : instances) {
                 send(connection, REGISTER, instance);
                 send(connection, DEREGISTER, instance);
@@ -114,14 +112,9 @@ public record EditExpiry(LiveServer server) {
                                 "instance",
                                 unusable));
         if (response.path("errorCode").asInt(0) != INVALID_PARAMETER) {
-            requireSuccess(response);
+            GrpcConnection.requireSuccess(response);
         }
     }
 
-    static void requireSuccess(JsonNode response) throws IOException {
-        if (response.path("resultCode").asInt(0) != 200) {
-            throw new IOException(
-                    "a gRPC request was refused: " + response.path("message").asString(""));
-        }
-    }
+    
 }

@@ -22,7 +22,7 @@ public record InstanceListCache(LiveServer server) {
      * @param services only ones that this server has, since it would create any other as ephemeral
      */
     public void refresh(Collection<ServiceKey> services) throws IOException {
-        try (GrpcConnection connection = new GrpcConnection(server)) {
+        try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
             List<JsonNode> answers =
                     Parallel.map(
                             services,
@@ -37,7 +37,7 @@ public record InstanceListCache(LiveServer server) {
                             });
             // only now, so that one refusal does not keep the other lists stale
             for (JsonNode answer : answers) {
-                EditExpiry.requireSuccess(answer);
+                GrpcConnection.requireSuccess(answer);
             }
         }
     }

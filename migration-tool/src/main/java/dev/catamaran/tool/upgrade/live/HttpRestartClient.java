@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.tool.live.nacos.ClientReplicas;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
@@ -129,10 +130,12 @@ record HttpRestartClient(
     }
 
     @Override
-    public boolean remembers(String address, Set<String> connections) throws IOException {
+    public Set<String> replicas(String address, Set<String> connections) throws IOException {
         return new NamingClients(server(address)::once, kind(address))
-                .ids().orElse(List.of()).stream().anyMatch(connections::contains);
-    }
+                .ids().orElse(List.of()).stream().filter(connections::contains).collect(Collectors.toSet()); }
+
+@Override
+public void dropReplicas(String address, Set<String> connections) throws IOException { new ClientReplicas(server(address)).drop(connections); }
 
     @Override
     public long instanceCount(String address) throws IOException {
