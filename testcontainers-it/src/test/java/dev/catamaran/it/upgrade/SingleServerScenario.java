@@ -61,6 +61,11 @@ record SingleServerScenario(ClusterRun run, String server, String version) {
         long from = System.currentTimeMillis();
         run.softly.assertThat(run.upgradeDirectly()).contains("no server answered for");
         run.noteFigures("the upgrade", from);
+        // the server starts empty, and each instance returns with its next heartbeat
+        run.softly
+                .assertThat(run.figures().since(from).instanceSecondsMissingPer100())
+                .as("missed instance-seconds per 100 instances, at a heartbeat every 5 s")
+                .isLessThanOrEqualTo(100 * 5);
         run.assertRelease(TARGET);
         run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
         run.assertNothingLostOrWrong();
