@@ -134,11 +134,14 @@ public final class NacosReleases {
     }
 
     /**
- * Whether its replica of a gRPC client keeps the first revision that it got. If the client registers only after that, the replica expires in three minutes.
- */
-public static boolean keepsFirstClientRevision(MemberVersion release) { return between(release, "2.1.2", "2.3.0"); }
+     * Whether its replica of a gRPC client keeps the first revision that it got. If the client
+     * registers only after that, the replica expires in three minutes.
+     */
+    public static boolean keepsFirstClientRevision(MemberVersion release) {
+        return between(release, "2.1.2", "2.3.0");
+    }
 
-/** Whether its console asks for a login even while logins are off. */
+    /** Whether its console asks for a login even while logins are off. */
     public static boolean alwaysShowsLoginPage(MemberVersion release) {
         return !since(release, "2.2.2");
     }

@@ -1,21 +1,21 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Moves gRPC clients between servers without consumers noticing. Nacos drops a client's instances
@@ -34,9 +34,9 @@ final class ConnectionDrain {
     private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(15);
 
     /** Three rounds of the verification that restores a missing replica. */
-private static final Duration REPLICATION_LIMIT = Duration.ofSeconds(15);
+    private static final Duration REPLICATION_LIMIT = Duration.ofSeconds(15);
 
-/** For slower clients. It is short because applications that have ended never return. */
+    /** For slower clients. It is short because applications that have ended never return. */
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(4);
 
     /** The Python SDK repeats its registrations only every 30 s. */
@@ -49,7 +49,7 @@ private static final Duration REPLICATION_LIMIT = Duration.ofSeconds(15);
 
     // what begin has found, for finish
     private final Set<String> moved = new HashSet<>();
-private final Set<String> earlier = new HashSet<>();
+    private final Set<String> earlier = new HashSet<>();
     private final Map<String, Long> instanceCounts = new TreeMap<>();
     private List<InstanceRecord> instances = List.of();
     private Runnable stopWatchdog = () -> {};
@@ -113,7 +113,7 @@ private final Set<String> earlier = new HashSet<>();
             }
         }
         connections().values().forEach(earlier::addAll);
-guardEdits(servers);
+        guardEdits(servers);
         heldSinceMs = observer.ticker().nowMs();
         if (!hold.begin(servers)) {
             observer.log()
@@ -247,8 +247,10 @@ guardEdits(servers);
             heldSinceMs = observer.ticker().nowMs();
             hold.begin(servers);
         }
-        if (!hold.servers().isEmpty()) { renewReplicas(); }
-extendHold();
+        if (!hold.servers().isEmpty()) {
+            renewReplicas();
+        }
+        extendHold();
         awaitForEdits(
                 () -> {
                     if (instanceCounts.isEmpty()) {
@@ -262,39 +264,60 @@ extendHold();
     }
 
     /**
- * Some releases would expire their replicas of the new connections later, when nothing hides that from consumers or keeps the edits. A replica that is sent after the registrations lasts.
- */
-private void renewReplicas() throws StepFailedException, InterruptedException {
-List<String> servers = observer.state().where(node -> node.runsNacos2OrLater() && node.release().filter(NacosReleases::keepsFirstClientRevision).isPresent());
-Map<String, Set<String>> dropped = new TreeMap<>();
-observer.poll("the moved clients to be replicated", REPLICATION_LIMIT, () -> {
-extendHold();
-List<String> problems = new ArrayList<>();
-for (String server : servers) {
-Set<String> awaited = newConnectionsBesides(server);
-if (!dropped.containsKey(server)) {
-Set<String> replicas = client().replicas(server, awaited);
-client().dropReplicas(server, replicas);
-dropped.put(server, replicas);
-}
-awaited.retainAll(dropped.get(server));
-if (!client().replicas(server, awaited).equals(awaited)) { problems.add(server + " lacks the replicas of some moved clients"); }
-}
-return problems;
-}).forEach(problem -> observer.log().accept("  warning: " + problem));
-}
+     * Some releases would expire their replicas of the new connections later, when nothing hides
+     * that from consumers or keeps the edits. A replica that is sent after the registrations lasts.
+     */
+    private void renewReplicas() throws StepFailedException, InterruptedException {
+        List<String> servers =
+                observer.state()
+                        .where(
+                                node ->
+                                        node.runsNacos2OrLater()
+                                                && node.release()
+                                                        .filter(
+                                                                NacosReleases
+                                                                        ::keepsFirstClientRevision)
+                                                        .isPresent());
+        Map<String, Set<String>> dropped = new TreeMap<>();
+        observer.poll(
+                        "the moved clients to be replicated",
+                        REPLICATION_LIMIT,
+                        () -> {
+                            extendHold();
+                            List<String> problems = new ArrayList<>();
+                            for (String server : servers) {
+                                Set<String> awaited = newConnectionsBesides(server);
+                                if (!dropped.containsKey(server)) {
+                                    Set<String> replicas = client().replicas(server, awaited);
+                                    client().dropReplicas(server, replicas);
+                                    dropped.put(server, replicas);
+                                }
+                                awaited.retainAll(dropped.get(server));
+                                if (!client().replicas(server, awaited).equals(awaited)) {
+                                    problems.add(
+                                            server + " lacks the replicas of some moved clients");
+                                }
+                            }
+                            return problems;
+                        })
+                .forEach(problem -> observer.log().accept("  warning: " + problem));
+    }
 
-private Set<String> newConnectionsBesides(String server) throws StepFailedException, InterruptedException {
-Map<String, List<String>> all = connections();
-all.remove(server);
-return all.values().stream().flatMap(List::stream).filter(id -> !earlier.contains(id)).collect(Collectors.toCollection(HashSet::new));
-}
+    private Set<String> newConnectionsBesides(String server)
+            throws StepFailedException, InterruptedException {
+        Map<String, List<String>> all = connections();
+        all.remove(server);
+        return all.values().stream()
+                .flatMap(List::stream)
+                .filter(id -> !earlier.contains(id))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
 
-private void release() throws IOException, StepFailedException, InterruptedException {
+    private void release() throws IOException, StepFailedException, InterruptedException {
         boolean wasHeld = !hold.servers().isEmpty();
         stopWatchdog.run();
         moved.clear();
-earlier.clear();
+        earlier.clear();
         instanceCounts.clear();
         watcher.expectHeldPushes(false);
         hold.end();

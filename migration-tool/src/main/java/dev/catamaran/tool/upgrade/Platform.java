@@ -55,6 +55,13 @@ public interface Platform {
         return false;
     }
 
+    /**
+     * Whether the address of a stopped server refuses connections. That of a container vanishes.
+     */
+    default boolean refusesWhileStopped() {
+        return false;
+    }
+
     /** How much longer than on hosts persistent writes wait for the last 1.x server's successor. */
     default Duration extraWriteGap() {
         return Duration.ZERO;

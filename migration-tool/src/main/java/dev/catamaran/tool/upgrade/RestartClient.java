@@ -23,6 +23,9 @@ public interface RestartClient {
      */
     List<String> introducePeers(String address, List<String> peers) throws IOException;
 
+    /** Has a server of 2.x notice at its next report that a peer refuses connections. */
+    void probeStoppedPeer(String address, String peer) throws IOException;
+
     /** Has a member relay no config call to this server; an empty one ends that. */
     void avoidUpstream(String member, String server) throws IOException;
 
@@ -37,10 +40,10 @@ public interface RestartClient {
     void move(List<ClientMove> moves) throws IOException;
 
     /** Those of these connections of which a server has a replica; none if it cannot tell. */
-Set<String> replicas(String address, Set<String> connections) throws IOException;
+    Set<String> replicas(String address, Set<String> connections) throws IOException;
 
-/** Has a server drop its replicas of other servers' connections, so that it gets them anew. */
-void dropReplicas(String address, Set<String> connections) throws IOException;
+    /** Has a server drop its replicas of other servers' connections, so that it gets them anew. */
+    void dropReplicas(String address, Set<String> connections) throws IOException;
 
     /** How many instances a server holds, also while its lists are frozen; 0 if it cannot tell. */
     long instanceCount(String address) throws IOException;

@@ -94,13 +94,32 @@ final class RestartSequence {
                 }
             }
         }
+        boolean stopsNow = !job.hasRun(server.stop(), node);
         job.stop(server, node);
+        // without a refusal, the peers would only begin their count of failures anew
+        if (stopsNow && !server.isMember() && !server.isNacos1() && job.refusesWhileStopped()) {
+            hastenDetection(node);
+        }
         try {
             // clients that ignored the request to move have lost their connections only now
             drain.finish();
         } catch (StepFailedException.UndoWouldNotHelp failed) {
             // ending the run here would leave the node without a server, and the gate checks again
             observer.log().accept("  warning: " + failed.getMessage());
+        }
+    }
+
+    /** Until its peers count a stopped server as down, they forward HTTP writes to it. */
+    private void hastenDetection(String node) {
+        for (String peer : observer.state().runningBesides(Software.NACOS_2, node)) {
+            try {
+                observer.cluster().restarts().probeStoppedPeer(peer, node);
+            } catch (IOException e) {
+                observer.log()
+                        .accept(
+                                "  warning: %s may notice the stop late: %s"
+                                        .formatted(peer, e.getMessage()));
+            }
         }
     }
 

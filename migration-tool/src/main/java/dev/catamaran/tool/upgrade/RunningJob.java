@@ -36,6 +36,10 @@ final class RunningJob {
         return progress;
     }
 
+    boolean refusesWhileStopped() {
+        return platform.refusesWhileStopped();
+    }
+
     JobStore store() {
         return store;
     }

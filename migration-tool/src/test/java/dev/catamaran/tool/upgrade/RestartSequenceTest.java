@@ -53,17 +53,18 @@ class RestartSequenceTest {
                                                                 == TrafficControl.Access.EVERYONE);
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
         assertThat(stops()).hasSize(3);
+        assertThat(cluster.restarts.probed).as("each stop, at both peers").hasSize(6);
     }
 
     @Test
-void aPausedRollLeavesNoReplicaThatNacos22WouldExpire() {
-run.until = Optional.of("roll-1");
-assertThat(run.upgrade().outcome()).isEqualTo(Outcome.PAUSED);
-assertThat(cluster.restarts.connections.keySet()).anyMatch(id -> id.endsWith("'"));
-assertThat(cluster.restarts.staleReplicas).isEmpty();
-}
+    void aPausedRollLeavesNoReplicaThatNacos22WouldExpire() {
+        run.until = Optional.of("roll-1");
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.PAUSED);
+        assertThat(cluster.restarts.connections.keySet()).anyMatch(id -> id.endsWith("'"));
+        assertThat(cluster.restarts.staleReplicas).isEmpty();
+    }
 
-@Test
+    @Test
     void pushesAndPortsReturnWithinAMinuteOfAKillAtAnyChange() {
         int held = 0;
         for (int change = 0; change < 120; change++) {

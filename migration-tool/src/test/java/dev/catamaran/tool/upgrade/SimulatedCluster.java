@@ -738,6 +738,11 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     }
 
     @Override
+    public boolean refusesWhileStopped() {
+        return true;
+    }
+
+    @Override
     public List<String> bootProblems() {
         return bootProblems;
     }

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.stream.Collectors;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The gRPC clients, push switches, packet filters and config caches of a {@link SimulatedCluster}.
@@ -51,9 +51,13 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     final Set<ServiceKey> rebuilt = new HashSet<>();
 
-/** Server and connection of each replica that Nacos 2.2 will expire although its client lives. */
-final Set<List<String>> staleReplicas = new HashSet<>();
+    /** Each server with the stopped peer that it was told to probe. */
+    final Set<List<String>> probed = new HashSet<>();
 
+    /**
+     * Server and connection of each replica that Nacos 2.2 will expire although its client lives.
+     */
+    final Set<List<String>> staleReplicas = new HashSet<>();
 
     /** How long the clients take to register again after a move. */
     long registrationMs = 4_000;
@@ -69,7 +73,7 @@ final Set<List<String>> staleReplicas = new HashSet<>();
     private final Map<String, Long> configsCurrentAtMs = new HashMap<>();
     private final Map<String, Long> editsExpireAtMs = new HashMap<>();
     private final Map<String, Long> replicatedAtMs = new HashMap<>();
-private long registeredAgainAtMs;
+    private long registeredAgainAtMs;
     private boolean watchdogWaits;
 
     SimulatedRestarts(SimulatedCluster cluster) {
@@ -154,7 +158,12 @@ private long registeredAgainAtMs;
         cluster.forbid(!holdingPushes.containsAll(nacosServers()), "consumers saw a client leave");
         connections.remove(id);
         connections.put(id + "'", server);
-nacosServers().stream().filter(one -> !one.equals(server) && cluster.machine(one).version.startsWith("2.2.")).forEach(one -> staleReplicas.add(List.of(one, id + "'")));
+        nacosServers().stream()
+                .filter(
+                        one ->
+                                !one.equals(server)
+                                        && cluster.machine(one).version.startsWith("2.2."))
+                .forEach(one -> staleReplicas.add(List.of(one, id + "'")));
         registeredAgainAtMs = cluster.nowMs() + registrationMs;
         nacosServers().forEach(one -> editsExpireAtMs.putIfAbsent(one, cluster.nowMs() + 60_000));
     }
@@ -199,6 +208,12 @@ nacosServers().stream().filter(one -> !one.equals(server) && cluster.machine(one
     }
 
     @Override
+    public void probeStoppedPeer(String address, String peer) throws IOException {
+        cluster.forbid(canConnect(peer), "a running server was reported");
+        probed.add(List.of(cluster.reach(address).address, peer));
+    }
+
+    @Override
     public void avoidUpstream(String member, String server) throws IOException {
         avoided.put(cluster.reach(member).address, server);
     }
@@ -226,20 +241,27 @@ nacosServers().stream().filter(one -> !one.equals(server) && cluster.machine(one
 
     @Override
     public Set<String> replicas(String address, Set<String> ids) {
-return ids.stream().filter(id -> connections.containsKey(id) && !lacksReplicas(address)).collect(Collectors.toSet());
-}
+        return ids.stream()
+                .filter(id -> connections.containsKey(id) && !lacksReplicas(address))
+                .collect(Collectors.toSet());
+    }
 
-private boolean lacksReplicas(String address) { return replicatedAtMs.getOrDefault(address, 0L) > cluster.nowMs(); }
+    private boolean lacksReplicas(String address) {
+        return replicatedAtMs.getOrDefault(address, 0L) > cluster.nowMs();
+    }
 
-@Override
-public void dropReplicas(String address, Set<String> ids) {
-if (!ids.isEmpty()) {
-cluster.forbid(!holdingPushes.contains(address), "consumers saw a replica go");
-cluster.forbid(connections(address).stream().anyMatch(ids::contains), "a client's instances were ended");
-ids.forEach(id -> staleReplicas.remove(List.of(address, id)));
-replicatedAtMs.put(address, cluster.nowMs() + 5_000);
-editsExpireAtMs.putIfAbsent(address, cluster.nowMs() + 60_000);
-}}
+    @Override
+    public void dropReplicas(String address, Set<String> ids) {
+        if (!ids.isEmpty()) {
+            cluster.forbid(!holdingPushes.contains(address), "consumers saw a replica go");
+            cluster.forbid(
+                    connections(address).stream().anyMatch(ids::contains),
+                    "a client's instances were ended");
+            ids.forEach(id -> staleReplicas.remove(List.of(address, id)));
+            replicatedAtMs.put(address, cluster.nowMs() + 5_000);
+            editsExpireAtMs.putIfAbsent(address, cluster.nowMs() + 60_000);
+        }
+    }
 
     @Override
     public long instanceCount(String address) throws IOException {
@@ -256,7 +278,8 @@ editsExpireAtMs.putIfAbsent(address, cluster.nowMs() + 60_000);
     public void setPushes(String address, boolean on) throws IOException {
         cluster.reach(address);
         cluster.forbid(
-                on && (cluster.nowMs() < registeredAgainAtMs || lacksReplicas(address)), "consumers missed moving clients");
+                on && (cluster.nowMs() < registeredAgainAtMs || lacksReplicas(address)),
+                "consumers missed moving clients");
         cluster.change(
                 "pushes " + on,
                 () -> {

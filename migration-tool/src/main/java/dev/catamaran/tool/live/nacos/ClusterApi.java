@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One server's view of its cluster: the member list and the raft groups. */
 public record ClusterApi(Transport transport, ServerKind kind) {
@@ -18,6 +20,7 @@ public record ClusterApi(Transport transport, ServerKind kind) {
 
     static final String SELF = "/v1/core/cluster/self";
     static final String SELF_V3 = "/v3/admin/core/cluster/node/self";
+    private static final String GRPC_REPORTS = "grpcReportEnabled";
     private static final String NODES = "/v1/core/cluster/nodes";
 
     /**
@@ -139,6 +142,30 @@ public record ClusterApi(Transport transport, ServerKind kind) {
                         .send(ServerCall.get(peer.kind.isV3() ? SELF_V3 : SELF))
                         .json()
                         .path("data");
+        report(report);
+    }
+
+    /**
+     * Has this server of 2.x send its next report to a stopped peer over HTTP. One refused
+     * connection then marks the peer as down, where gRPC takes four failures. The peer's own next
+     * report ends this.
+     */
+    public void probeOverHttp(String peer) throws IOException {
+        for (JsonNode entry : get(NODES).path("data")) {
+            Node node = Node.of(entry);
+            List<JsonNode> flags =
+                    Stream.of(entry, entry.at("/abilities/remoteAbility"))
+                            .filter(holder -> holder.path(GRPC_REPORTS).asBoolean(false))
+                            .toList();
+            // a report would mark a peer that is down as up again
+            if (node.address().equals(peer) && !node.state().equals("DOWN") && !flags.isEmpty()) {
+                flags.forEach(holder -> ((ObjectNode) holder).put(GRPC_REPORTS, false));
+                report(entry);
+            }
+        }
+    }
+
+    private void report(JsonNode report) throws IOException {
         transport
                 .send(ServerCall.of("POST", "/v1/core/cluster/report").jsonBody(report.toString()))
                 .requireOk();

@@ -42,7 +42,8 @@ public record EditExpiry(LiveServer server) {
     }
 
     /** Keeps the edits of these instances. Hold pushes meanwhile, or consumers see them twice. */
-    public void cancel(Collection<InstanceKey> instances) throws IOException { try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
+    public void cancel(Collection<InstanceKey> instances) throws IOException {
+        try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
             Parallel.map(
                     instances.stream()
                             .collect(Collectors.groupingBy(InstanceKey::service))
@@ -74,7 +75,8 @@ public record EditExpiry(LiveServer server) {
     }
 
     /** Schedules the deletion again, for instances that have ended. */
-    public void schedule(Collection<InstanceKey> instances) throws IOException { try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
+    public void schedule(Collection<InstanceKey> instances) throws IOException {
+        try (GrpcConnection connection = GrpcConnection.withNamingClient(server)) {
             for (InstanceKey instance : instances) {
                 send(connection, REGISTER, instance);
                 send(connection, DEREGISTER, instance);
@@ -115,6 +117,4 @@ public record EditExpiry(LiveServer server) {
             GrpcConnection.requireSuccess(response);
         }
     }
-
-    
 }

@@ -86,24 +86,36 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /**
- * Opens a connection whose naming client exists. Nacos takes requests a moment before that, and then acknowledges a registration without making it. It sets up one connection at a time, so an answer on a second one proves the first complete.
- */
-static GrpcConnection withNamingClient(LiveServer server) throws IOException {
-GrpcConnection first = new GrpcConnection(server);
-try {
-first.requireAnswer();
-try (GrpcConnection second = new GrpcConnection(server)) { second.requireAnswer(); }
-return first;
-} catch (IOException e) { first.close(); throw e; }
-}
+     * Opens a connection whose naming client exists. Nacos takes requests a moment before that, and
+     * then acknowledges a registration without making it. It sets up one connection at a time, so
+     * an answer on a second one proves the first complete.
+     */
+    static GrpcConnection withNamingClient(LiveServer server) throws IOException {
+        GrpcConnection first = new GrpcConnection(server);
+        try {
+            first.requireAnswer();
+            try (GrpcConnection second = new GrpcConnection(server)) {
+                second.requireAnswer();
+            }
+            return first;
+        } catch (IOException e) {
+            first.close();
+            throw e;
+        }
+    }
 
-void requireAnswer() throws IOException { requireSuccess(request("HealthCheckRequest", Map.of())); }
+    void requireAnswer() throws IOException {
+        requireSuccess(request("HealthCheckRequest", Map.of()));
+    }
 
-static void requireSuccess(JsonNode response) throws IOException {
-if (response.path("resultCode").asInt(0) != 200) { throw new IOException("a gRPC request was refused: " + response.path("message").asString("")); }
-}
+    static void requireSuccess(JsonNode response) throws IOException {
+        if (response.path("resultCode").asInt(0) != 200) {
+            throw new IOException(
+                    "a gRPC request was refused: " + response.path("message").asString(""));
+        }
+    }
 
-/** Sends a request, and returns the response, which may be a refusal. */
+    /** Sends a request, and returns the response, which may be a refusal. */
     JsonNode request(String type, Map<String, ?> body) throws IOException {
         return Polling.repeat(
                 () -> send(payload(type, body)),

@@ -177,6 +177,11 @@ public final class HostsPlatform implements Platform {
     }
 
     @Override
+    public boolean refusesWhileStopped() {
+        return true;
+    }
+
+    @Override
     public List<String> bootProblems() throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
         for (Hosts.Host host : hosts.machines()) {

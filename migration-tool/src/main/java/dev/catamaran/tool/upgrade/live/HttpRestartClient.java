@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.live;
 
-import dev.catamaran.tool.live.nacos.ClientReplicas;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
@@ -8,6 +7,7 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.ClientReplicas;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.ConfigCache;
 import dev.catamaran.tool.live.nacos.ConfigClient;
@@ -95,6 +95,11 @@ record HttpRestartClient(
     }
 
     @Override
+    public void probeStoppedPeer(String address, String peer) throws IOException {
+        nodes.apply(address).cluster().probeOverHttp(peer);
+    }
+
+    @Override
     public void avoidUpstream(String member, String server) throws IOException {
         nodes.apply(member).admin().post("/upstream", Map.of("writes", "auto", "avoid", server));
     }
@@ -132,10 +137,15 @@ record HttpRestartClient(
     @Override
     public Set<String> replicas(String address, Set<String> connections) throws IOException {
         return new NamingClients(server(address)::once, kind(address))
-                .ids().orElse(List.of()).stream().filter(connections::contains).collect(Collectors.toSet()); }
+                .ids().orElse(List.of()).stream()
+                        .filter(connections::contains)
+                        .collect(Collectors.toSet());
+    }
 
-@Override
-public void dropReplicas(String address, Set<String> connections) throws IOException { new ClientReplicas(server(address)).drop(connections); }
+    @Override
+    public void dropReplicas(String address, Set<String> connections) throws IOException {
+        new ClientReplicas(server(address)).drop(connections);
+    }
 
     @Override
     public long instanceCount(String address) throws IOException {

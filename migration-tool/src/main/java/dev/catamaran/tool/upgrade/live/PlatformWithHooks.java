@@ -61,6 +61,11 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     }
 
     @Override
+    public boolean refusesWhileStopped() {
+        return platform.refusesWhileStopped();
+    }
+
+    @Override
     public List<String> bootProblems() throws IOException, InterruptedException {
         return platform.bootProblems();
     }
