@@ -99,7 +99,7 @@ final class CarriedSettings {
                             "servers know each other by an identity, not by the user agent"),
                     entry(
                             "nacos\\.naming\\.(empty-service\\..*|distro\\..*|use-new-raft\\..*)",
-                            "Nacos 2.x does this in its own way"),
+                            "the target does not need this key"),
                     entry(
                             "nacos\\.naming\\.data\\.warmup",
                             "Nacos 2.x is told to load its data before it answers"),

@@ -44,6 +44,7 @@ public final class ContainerLog {
                 text = text.replace(variable.getValue(), "***");
             }
         }
-        return text.replaceAll("(?i)((password|secret|token|identity)[\\w.-]*=)[^ &]+", "$1***");
+        // the identity travels in a header of any name
+return text.replaceAll("(headers=\\{)[^}]*", "$1***").replaceAll("(?i)((password|secret|token|identity)[\\w.-]*=)[^ &]+", "$1***");
     }
 }

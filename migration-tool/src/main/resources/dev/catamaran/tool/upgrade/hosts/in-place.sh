@@ -109,7 +109,7 @@ nohup "$dir/catamaran/bin/catamaran" serve --home "$home" --address "$address" \
     --set "catamaran.listen=$(as_user cat "$dir/listen")" ${companion:+--set \"catamaran.config.upstream=http://$companion\"} \\
     </dev/null >>logs/catamaran.out 2>&1 &
 END
-    if [ "$unit" = none ]; then as_user setsid sh "$home/$SCRIPT" </dev/null; else start_unit catamaran; fi
+    if [ "$unit" = none ]; then as_server nacos1 setsid sh "$home/$SCRIPT" </dev/null; else start_unit catamaran; fi
     save_pid catamaran catamaran
 }
 
@@ -182,6 +182,11 @@ in_home() {
     as_user bash -euc "$(declare -f replace_file "$1"; declare -p dir PARKED)"$'\n''cd "$0"; "$@"' "$home" "$@"
 }
 
+# The stock script has such a line too, for macOS.
+script_sets_java() {
+    as_user grep -E "^\s*(export )?JAVA_HOME=[\"']?/" "$home/$PARKED" | grep -vF /System/Library/ >/dev/null
+}
+
 # install_release RELEASE
 install_release() {
     local from runtime assignment
@@ -192,7 +197,7 @@ install_release() {
     assignment="JAVA_HOME=\${JAVA_HOME:-'$runtime'}"
     if [[ $runtime = "$dir"/* ]]; then
         assignment="JAVA_HOME='$home/java-17'"
-    elif [ "$runtime" != "$(java_for 2)" ] || as_user grep -qE "^\s*(export )?JAVA_HOME=[\"']?/" "$home/$PARKED"; then
+    elif [ "$runtime" != "$(java_for 2)" ] || script_sets_java; then
         assignment="JAVA_HOME='$runtime'"
     fi
     catamaran upgrade home edit-settings "$home" --nacos "$from" --address "$address"
@@ -216,7 +221,7 @@ start_installed() {
     elif [ -z "$(pids_of nacos1)" ]; then
         refuse_starts
         # the old script has added its whole command line to JAVA_OPT
-        as_user env -i setsid /bin/bash -euc 'cd "$(<"$0/cwd")" || cd /
+        as_server nacos1 env -i setsid /bin/bash -euc 'cd "$(<"$0/cwd")" || cd /
             while IFS= read -rd "" one; do export "$one" 2>/dev/null || true; done <"$0/environ"
             unset JAVA_OPT; ulimit -n "$(ulimit -Hn)"; exec /bin/bash "$1"' \
             "$dir/nacos1" "$home/$PARKED" </dev/null >/dev/null 2>&1

@@ -37,6 +37,12 @@ as_user() {
     fi
 }
 
+# as_server SAVED COMMAND...: with the umask of a saved process, so that the login's or sudo's does not
+# hide data and logs from other programs.
+as_server() {
+    as_user sh -c '[ ! -s "$0" ] || umask "$(cat "$0")"; exec "$@"' "$dir/$1/umask" "${@:2}"
+}
+
 # Root makes a folder only where the servers' user controls no part of its path, and so cannot
 # redirect it with a link.
 make_folder() {
@@ -63,7 +69,7 @@ await_earlier_action() {
 # RocksDB loads its library from the temporary folder, which a /tmp with noexec would prevent.
 catamaran() {
     as_user mkdir -p "$dir/tmp"
-    as_user env JAVA_HOME="$java" HOME="$dir" CATAMARAN_SETTINGS="$dir/settings.json" \
+    as_server nacos1 env JAVA_HOME="$java" HOME="$dir" CATAMARAN_SETTINGS="$dir/settings.json" \
         CATAMARAN_JAVA_OPTS="-Djava.io.tmpdir=$dir/tmp" \
         "$dir/catamaran/bin/catamaran" "$@"
 }
@@ -304,7 +310,7 @@ facts() {
 save_process() {
     as_user bash -c 'umask 077; mkdir -p "$1" && cd "$1" &&
         cat "/proc/$0/cmdline" >cmdline && cat "/proc/$0/environ" >environ &&
-        readlink "/proc/$0/cwd" >cwd' "$@"
+        sed -n "s/^Umask:\s*//p" "/proc/$0/status" >umask && readlink "/proc/$0/cwd" >cwd' "$@"
 }
 
 # Saves the running server's real settings, and how to start it again.
@@ -378,7 +384,7 @@ start() {
     if [ "$unit" = none ] && [ -n "$(pids_of "$name")" ]; then
         pid=$(pids_of "$name")
     elif [ "$unit" = none ]; then
-        as_user env JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json" \
+        as_server nacos1 env JAVA_HOME="$java" CATAMARAN_SETTINGS="$dir/settings.json" \
             CATAMARAN_JAVA_OPTS="-Xmx${heap}m -Djava.io.tmpdir=$dir/tmp" setsid bash -c 'cd "$0"; ulimit -n "$(ulimit -Hn)"
                 if [[ $1 = nacos* ]]; then set -a; . "$2/conf/catamaran.env"; cd "$2"; fi
                 "${@:3}" </dev/null >>"$0/logs/$1.out" 2>&1 &
@@ -516,7 +522,7 @@ start_saved() {
     elif [ "$unit" != none ]; then
         as_root systemctl start "$unit"
     elif [ -z "$(pids_of "$1")" ]; then
-        as_user env -i ${variable:+"$variable"} setsid /bin/bash -euc 'arguments=() dotted=()
+        as_server "$1" env -i ${variable:+"$variable"} setsid /bin/bash -euc 'arguments=() dotted=()
             while IFS= read -rd "" one; do arguments+=("$one"); done <"$0/cmdline"
             cd "$(<"$0/cwd")" || cd /
             while IFS= read -rd "" one; do export "$one" 2>/dev/null || dotted+=("$one"); done <"$0/environ"
@@ -573,6 +579,7 @@ save_pid() {
     echo "${pid:-0}" | as_user tee "$dir/$1.pid" >/dev/null
 }
 
+# Earlier releases refuse some requests as a matter of course. A request's headers hold the identity.
 server_log() {
     local nacos own=$1$suffix
     nacos=$(home_of "$1")
@@ -581,14 +588,15 @@ server_log() {
     {
         if [[ $1 != catamaran* ]]; then
             as_user tail -qn 400 "$nacos"/logs/{nacos.log,start.out,startup.log} |
-                grep -E '^Caused by|ERROR' | awk '!seen[$0]++' | tail -n 8 || true
+                grep -E '^Caused by|ERROR' | grep -vF 'RequestHandler Not Found' | awk '!seen[$0]++' | tail -n 8 || true
         fi
         if [ "$unit" = none ] || { is_in_place && [ "$1" = catamaran ]; }; then
             as_user tail -n 12 "$dir/logs/$1.out"
         else
             as_root journalctl --no-pager -o cat -n 12 -u "$own"
         fi
-    } 2>/dev/null | cut -c1-500 | sed -E 's/((password|secret|token)[[:alnum:]._-]*=)[^ &]+/\1***/Ig' || true
+    } 2>/dev/null | cut -c1-500 |
+        sed -E 's/(headers=\{)[^}]*/\1***/g; s/((password|secret|token|identity)[[:alnum:]._-]*=)[^ &]+/\1***/Ig' || true
 }
 
 # Prints "ended" and the end of the log if the process that was started has ended.
