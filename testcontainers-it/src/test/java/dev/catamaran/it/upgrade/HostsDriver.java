@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -127,9 +128,11 @@ final class HostsDriver {
 
     /** Runs a command until its output meets a condition, and ends it as {@code kill -9} does. */
     void killWhen(Predicate<String> output, String... arguments) throws IOException {
+        // only once, since a dying driver has no command, and its children would be taken for it
+        AtomicBoolean killed = new AtomicBoolean();
         Watcher kill =
                 running -> {
-                    if (output.test(running.text())) {
+                    if (output.test(running.text()) && !killed.getAndSet(true)) {
                         // nsenter stays as the parent of what it starts in a process namespace
                         ProcessHandle process = running.process().toHandle();
                         boolean isDriver = process.info().command().orElse("").endsWith("/java");

@@ -45,6 +45,7 @@ public final class ContainerLog {
             }
         }
         // the identity travels in a header of any name
-return text.replaceAll("(headers=\\{)[^}]*", "$1***").replaceAll("(?i)((password|secret|token|identity)[\\w.-]*=)[^ &]+", "$1***");
+        return text.replaceAll("(headers=\\{)[^}]*", "$1***")
+                .replaceAll("(?i)((password|secret|token|identity)[\\w.-]*=)[^ &]+", "$1***");
     }
 }

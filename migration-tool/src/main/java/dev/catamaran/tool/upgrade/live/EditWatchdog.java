@@ -3,13 +3,17 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.live.Polling;
 import dev.catamaran.tool.model.Member;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +28,9 @@ public final class EditWatchdog {
     /** Standard input ends without a line only if the driver has died. The clients then get 8 s. */
     private static final String SCRIPT = "trap '' HUP INT; read -r _ || { sleep 8; exec \"$@\"; }";
 
+    /** The attempts must end before Nacos deletes the edits. */
+    private static final Duration LIMIT = Duration.ofSeconds(35);
+
     private EditWatchdog() {}
 
     /** Starts a shell that waits for the driver's death. The result ends it. */
@@ -37,6 +44,7 @@ public final class EditWatchdog {
                                 SCRIPT,
                                 "catamaran-watchdog",
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 EditWatchdog.class.getName(),
@@ -50,7 +58,7 @@ public final class EditWatchdog {
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectOutput(Redirect.DISCARD)
-                        .redirectError(Redirect.DISCARD);
+                        .redirectError(Redirect.INHERIT);
         builder.environment().putAll(Map.of(USER, admin.user(), PASSWORD, admin.password()));
         return builder.start()::destroyForcibly;
     }
@@ -61,20 +69,40 @@ public final class EditWatchdog {
                 new Credentials(
                         System.getenv().getOrDefault(USER, ""),
                         System.getenv().getOrDefault(PASSWORD, ""));
-        try (HttpCluster cluster = new HttpCluster(arguments[0], admin, "")) {
-            List<String> servers =
-                    Stream.of(arguments)
-                            .skip(1)
-                            .filter(server -> cluster.node(server).runsNacos2OrLater())
-                            .toList();
-            if (!servers.isEmpty()) {
-                cluster.restarts()
-                        .keepEdits(
-                                servers,
-                                cluster.inventory(servers.get(0)).registered().stream()
-                                        .map(InstanceRecord::key)
-                                        .toList());
-            }
+
+        List<String> servers = Stream.of(arguments).skip(1).toList();
+        Parallel.map(
+                        servers,
+                        servers.size(),
+                        server ->
+                                Polling.repeat(
+                                        () -> keepEdits(arguments[0], admin, server),
+                                        Optional::isPresent,
+                                        pace ->
+                                                pace.withDelay(Duration.ofSeconds(1))
+                                                        .withMaxDuration(LIMIT)))
+                .forEach(
+                        failure ->
+                                failure.ifPresent(
+                                        why ->
+                                                System.err.println(
+                                                        "warning: the driver has died, and Nacos"
+                                                                + " may delete weights and offline"
+                                                                + " flags: "
+                                                                + why)));
+    }
+
+    /** Returns why it failed. A reading can fail while clients register again. */
+    private static Optional<String> keepEdits(
+            String contextPath, Credentials admin, String server) {
+        try (HttpCluster cluster = new HttpCluster(contextPath, admin, "")) {
+            List<InstanceRecord> instances = cluster.inventory(server).registered();
+            cluster.restarts()
+                    .keepEdits(
+                            List.of(server), instances.stream().map(InstanceRecord::key).toList());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -1,10 +1,9 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.container.ContainerLog;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -292,23 +292,35 @@ class NodeScriptTest {
     }
 
     @Test
-void theNextServersKeepTheUmaskAndFollowJavaHome() throws Exception {
-prepare("umask 022; " + BARE_HOME.replace("$3", "$3 $(umask)") + "echo ' export JAVA_HOME=/System/Library/for-macos' >>nacos/bin/startup.sh");
-assertStarts("old given 0022");
-inPlace("backup-running", "stop-old", "prepare-new", "start-new");
-assertThat(root.resolve("nacos/bin/startup.sh")).content().contains("JAVA_HOME=${JAVA_HOME:-");
-inPlace("stop-new", "start-old");
-assertStarts("old given 0022", "new cluster 0022", "old given 0022");
-}
+    void theNextServersKeepTheUmaskAndFollowJavaHome() throws Exception {
+        prepare(
+                "umask 022; "
+                        + BARE_HOME.replace("$3", "$3 $(umask)")
+                        + "echo ' export JAVA_HOME=/System/Library/for-macos'"
+                        + " >>nacos/bin/startup.sh");
+        assertStarts("old given 0022");
+        inPlace("backup-running", "stop-old", "prepare-new", "start-new");
+        assertThat(root.resolve("nacos/bin/startup.sh"))
+                .content()
+                .contains("JAVA_HOME=${JAVA_HOME:-");
+        inPlace("stop-new", "start-old");
+        assertStarts("old given 0022", "new cluster 0022", "old given 0022");
+    }
 
-@Test
-void theLogOfAnEndedServerShowsNoHeadersAndNoRoutineErrors() throws Exception {
-prepare("mkdir nacos/logs; echo 0 >upgrade/nacos2.pid; printf 'ERROR %s\\n' 'Request{headers={who=hunter2, a=b}} failed' 'identity.value=hunter2' 'RequestHandler Not Found' >nacos/logs/nacos.log");
-assertThat(bash(IN_PLACE + action("log-if-ended nacos2")).out()).contains("failed").doesNotContain("hunter2", "Not Found");
-assertThat(ContainerLog.tail("Request{headers={who=hunter2}}", Map.of())).doesNotContain("hunter2");
-}
+    @Test
+    void theLogOfAnEndedServerShowsNoHeadersAndNoRoutineErrors() throws Exception {
+        prepare(
+                "mkdir nacos/logs; echo 0 >upgrade/nacos2.pid; printf 'ERROR %s\\n"
+                        + "' 'Request{headers={who=hunter2, a=b}} failed' 'identity.value=hunter2'"
+                        + " 'RequestHandler Not Found' >nacos/logs/nacos.log");
+        assertThat(bash(IN_PLACE + action("log-if-ended nacos2")).out())
+                .contains("failed")
+                .doesNotContain("hunter2", "Not Found");
+        assertThat(ContainerLog.tail("Request{headers={who=hunter2}}", Map.of()))
+                .doesNotContain("hunter2");
+    }
 
-@Test
+    @Test
     void aStartScriptThatWouldNotBringNacosBackIsReported() throws Exception {
         startBareHome();
         assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
