@@ -279,6 +279,7 @@ final class ConnectionDrain {
                                                                         ::keepsFirstClientRevision)
                                                         .isPresent());
         Map<String, Set<String>> dropped = new TreeMap<>();
+        Set<String> done = new HashSet<>();
         observer.poll(
                         "the moved clients to be replicated",
                         REPLICATION_LIMIT,
@@ -287,12 +288,16 @@ final class ConnectionDrain {
                             List<String> problems = new ArrayList<>();
                             for (String server : servers) {
                                 Set<String> awaited = newConnectionsBesides(server);
-                                if (!dropped.containsKey(server)) {
+                                Set<String> ofServer =
+                                        dropped.computeIfAbsent(server, key -> new HashSet<>());
+                                if (!done.contains(server)) {
                                     Set<String> replicas = client().replicas(server, awaited);
+                                    // noted first, since a call that fails may have dropped some
+                                    ofServer.addAll(replicas);
                                     client().dropReplicas(server, replicas);
-                                    dropped.put(server, replicas);
+                                    done.add(server);
                                 }
-                                awaited.retainAll(dropped.get(server));
+                                awaited.retainAll(ofServer);
                                 if (!client().replicas(server, awaited).equals(awaited)) {
                                     problems.add(
                                             server + " lacks the replicas of some moved clients");

@@ -65,6 +65,12 @@ class RestartSequenceTest {
     }
 
     @Test
+    void pushesStayHeldForReplicasThatAFailedCallHasDropped() {
+        cluster.restarts.dropsLoseTheirAnswers = true;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "lost answers");
+    }
+
+    @Test
     void pushesAndPortsReturnWithinAMinuteOfAKillAtAnyChange() {
         int held = 0;
         for (int change = 0; change < 120; change++) {

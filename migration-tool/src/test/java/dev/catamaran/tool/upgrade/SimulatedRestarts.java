@@ -65,6 +65,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     boolean hasFilter = true;
     boolean filterLocksOutDriver;
     boolean grpcIsBlocked;
+    boolean dropsLoseTheirAnswers;
     boolean clientsIgnoreMoves;
     boolean offline = true;
 
@@ -251,7 +252,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
-    public void dropReplicas(String address, Set<String> ids) {
+    public void dropReplicas(String address, Set<String> ids) throws IOException {
         if (!ids.isEmpty()) {
             cluster.forbid(!holdingPushes.contains(address), "consumers saw a replica go");
             cluster.forbid(
@@ -260,6 +261,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
             ids.forEach(id -> staleReplicas.remove(List.of(address, id)));
             replicatedAtMs.put(address, cluster.nowMs() + 5_000);
             editsExpireAtMs.putIfAbsent(address, cluster.nowMs() + 60_000);
+            if (dropsLoseTheirAnswers) {
+                throw new IOException("no answer");
+            }
         }
     }
 
