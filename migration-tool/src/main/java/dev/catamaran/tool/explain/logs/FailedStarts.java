@@ -24,7 +24,8 @@ final class FailedStarts {
                     server,
                     line.strip()
                             .replaceAll(
-                                    "(?i)((password|secret|token)[\\w.-]{0,40}=)[^ &]+", "$1***"));
+                                    "(?i)((password|secret|token|identity)[\\w.-]{0,40}=)[^ &]+",
+                                    "$1***"));
         }
     }
 
