@@ -83,7 +83,9 @@ public record ContainerSettings(
         Credentials login = trialHasLogins() ? admin : Credentials.NONE;
         TrialStart.exercise(server, login, node);
         if (comparesContent && !Boolean.TRUE.equals(report.derby())) {
-            TrialContent.begin(node, server.context(), login).requireIn(server, login);
+            TrialContent.begin(node, server.context(), login)
+                    .requireReadable()
+                    .requireIn(server, login);
         }
     }
 

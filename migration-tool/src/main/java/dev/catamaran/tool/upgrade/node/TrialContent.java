@@ -55,6 +55,16 @@ public final class TrialContent {
         }
     }
 
+    /** For a caller that shows no result, and so must not skip the comparison. */
+    public TrialContent requireReadable() throws IOException {
+        if (before.isEmpty()) {
+            throw new IOException(
+                    "the running server's content cannot be read for the comparison. Run catamaran"
+                            + " upgrade check, and go on");
+        }
+        return this;
+    }
+
     /**
      * Says in a sentence what was compared.
      *
@@ -89,13 +99,17 @@ public final class TrialContent {
         }
         if (!differing.isEmpty()) {
             throw new IOException(
-                    "it does not serve what the running server does: %s. Make the settings name the store that the server really uses, or add --accept %s"
+                    "it does not serve what the running server does: %s. Make the settings name the store that the server really uses, or add --accept %s (for upgrade prove itself, --no-compare)"
                             .formatted(
                                     Baseline.some(
                                             differing.stream()
                                                     .map(ContentKey::toString)
                                                     .collect(Collectors.toSet())),
                                     Content.STORE_DIFFERS));
+        }
+        if (nacos3) {
+            return "It has the running server's content by name. The default namespace was not"
+                    + " compared.";
         }
         return "It has the running server's %s."
                 .formatted(

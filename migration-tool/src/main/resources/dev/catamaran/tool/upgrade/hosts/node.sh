@@ -646,6 +646,8 @@ act() {
         as_user rm -f "$dir/catamaran-companion.pid"
         ;;
     prove-nacos2)
+        # the Catamaran of a job that an earlier version began compares nothing, and lacks the option
+        [[ -z ${3:-} || $(catamaran upgrade prove --help </dev/null) = *"$3"* ]] || set -- "$1" "$2"
         catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" \
             --java-home "$(if is_in_place; then java_for "$2"; else echo "$java"; fi)" \
             --work-dir "$dir/trial" ${3:+"$3"}

@@ -49,5 +49,6 @@ class TrialContentTest {
                             throw new IOException("refused");
                         });
         assertThat(stopped.requireIn(serving(Map.of()), false)).contains("not compared");
+        assertThatThrownBy(stopped::requireReadable).hasMessageContaining("cannot be read");
     }
 }
