@@ -145,13 +145,13 @@ public final class ImageVariables {
             settings.put(NacosProperties.LOGINS, "false");
         }
         SortedMap<String, String> variables = alone(settings);
-        if (TrialHeap.fitsIn(process.command().heapMb())) {
+        if (TrialHeapFlags.fitsIn(process.command().heapMb())) {
             variables.putAll(
                     Map.of(
                             "JVM_XMS",
-                            TrialHeap.INITIAL_MB + "m",
+                            TrialHeapFlags.INITIAL_MB + "m",
                             "JVM_XMN",
-                            TrialHeap.YOUNG_MB + "m"));
+                            TrialHeapFlags.YOUNG_MB + "m"));
         }
         return variables;
     }

@@ -43,7 +43,7 @@ public final class Nacos3Settings {
      * Changes settings that have {@code server.port}.
      *
      * @param own the entries that the operator has set
-     * @param seed the {@link SecretSeed}. Without one, secrets are derived as by the earlier
+     * @param seed the {@link AuthSecretSeed}. Without one, secrets are derived as by the earlier
      *     version that began the job
      */
     static void convert(

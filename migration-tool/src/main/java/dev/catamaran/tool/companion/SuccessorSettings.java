@@ -127,7 +127,7 @@ public final class SuccessorSettings {
             Nacos3Settings.convert(
                     settings,
                     derived.carried().properties(),
-                    saved.isEmpty() ? Optional.empty() : SecretSeed.read(Path.of(saved)));
+                    saved.isEmpty() ? Optional.empty() : AuthSecretSeed.read(Path.of(saved)));
         }
         Properties properties = new Properties();
         properties.putAll(settings);

@@ -46,7 +46,7 @@ final class LogText {
     private final String name;
     private final BiConsumer<String, LogLine> entries;
     private final Map<String, Unfinished> unfinished = new HashMap<>();
-    private final FailedStarts failedStarts = new FailedStarts();
+    private final StartupFailureCauses failedStarts = new StartupFailureCauses();
     private boolean blank = true;
     private boolean anyEntry;
     private long firstOtherDate;
@@ -163,7 +163,7 @@ final class LogText {
                         },
                         () -> {
                             int head = Math.min(plain.length(), LogLine.MAX_HEAD);
-                            int cause = plain.indexOf(FailedStarts.CAUSED_BY);
+                            int cause = plain.indexOf(StartupFailureCauses.CAUSED_BY);
                             if (cause >= 0 && cause < head) {
                                 failedStarts.noteCause(
                                         server.isEmpty()

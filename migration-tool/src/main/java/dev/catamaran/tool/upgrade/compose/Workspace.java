@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.compose;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.companion.PrivateFile;
-import dev.catamaran.tool.companion.SecretSeed;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.file.Compose;
@@ -206,8 +206,8 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     Optional<String> secretSeed(boolean create) throws IOException {
         Path saved = folder().resolve("project.json");
         if (create) {
-            SecretSeed.create(saved);
+            AuthSecretSeed.create(saved);
         }
-        return SecretSeed.read(saved);
+        return AuthSecretSeed.read(saved);
     }
 }

@@ -14,7 +14,7 @@ import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.upgrade.hosts.SettingsReports;
-import dev.catamaran.tool.upgrade.node.TrialContent;
+import dev.catamaran.tool.upgrade.node.TrialContentCheck;
 import dev.catamaran.tool.upgrade.node.TrialStart;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public record ContainerSettings(
         Credentials login = trialHasLogins() ? admin : Credentials.NONE;
         TrialStart.exercise(server, login, node);
         if (comparesContent && !Boolean.TRUE.equals(report.derby())) {
-            TrialContent.begin(node, server.context(), login)
+            TrialContentCheck.begin(node, server.context(), login)
                     .requireReadable()
                     .requireIn(server, login);
         }

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.companion.SecretSeed;
+import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -97,7 +97,7 @@ record HostsCheck(
 
     /** The first node keeps the seed that it has, so a check that is cut off changes no other's. */
     private Optional<Finding> shareSecretSeed() throws InterruptedException {
-        String seed = SecretSeed.random();
+        String seed = AuthSecretSeed.random();
         for (RemoteHost node : nodes) {
             try {
                 seed = node.saveSecretSeed(seed, !node.equals(nodes.get(0)));

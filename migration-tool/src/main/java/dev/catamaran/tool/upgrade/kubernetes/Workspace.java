@@ -2,8 +2,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.companion.PrivateFile;
-import dev.catamaran.tool.companion.SecretSeed;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import java.io.IOException;
@@ -126,8 +126,8 @@ record Workspace(Path root) {
     Optional<String> secretSeed(boolean create) throws IOException {
         Path saved = saved(STATEFUL_SET);
         if (create) {
-            SecretSeed.create(saved);
+            AuthSecretSeed.create(saved);
         }
-        return SecretSeed.read(saved);
+        return AuthSecretSeed.read(saved);
     }
 }

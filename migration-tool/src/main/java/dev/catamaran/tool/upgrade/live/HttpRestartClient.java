@@ -7,11 +7,11 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.nacos.Catalog;
-import dev.catamaran.tool.live.nacos.ClientReplicas;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.ConfigCache;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.live.nacos.DistroClientReplicas;
 import dev.catamaran.tool.live.nacos.EditExpiry;
 import dev.catamaran.tool.live.nacos.InstanceListCache;
 import dev.catamaran.tool.live.nacos.Instances;
@@ -144,7 +144,7 @@ record HttpRestartClient(
 
     @Override
     public void dropReplicas(String address, Set<String> connections) throws IOException {
-        new ClientReplicas(server(address)).drop(connections);
+        new DistroClientReplicas(server(address)).drop(connections);
     }
 
     @Override

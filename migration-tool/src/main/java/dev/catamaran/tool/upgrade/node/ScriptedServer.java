@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.tool.companion.Nacos3Settings;
-import dev.catamaran.tool.companion.TrialHeap;
+import dev.catamaran.tool.companion.TrialHeapFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +80,7 @@ final class ScriptedServer implements AutoCloseable {
         builder.environment().keySet().retainAll(INHERITED);
         builder.environment().put("JAVA_HOME", javaHome.toAbsolutePath().toString());
         builder.environment().put("TRIAL_MODE", copy.isStandalone() ? "standalone" : "cluster");
-        builder.environment().put("TRIAL_HEAP", TrialHeap.flags(copy.heapMb()));
+        builder.environment().put("TRIAL_HEAP", TrialHeapFlags.flags(copy.heapMb()));
         return new ScriptedServer(builder.start());
     }
 

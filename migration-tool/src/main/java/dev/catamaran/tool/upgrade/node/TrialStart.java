@@ -75,9 +75,10 @@ public record TrialStart(
                         "logins are on. Give an admin's name and password on two lines of standard"
                                 + " input.");
             }
-            Optional<TrialContent> content =
+            Optional<TrialContentCheck> content =
                     comparesContent
-                            ? Optional.of(TrialContent.begin(node, copy.address().context(), login))
+                            ? Optional.of(
+                                    TrialContentCheck.begin(node, copy.address().context(), login))
                             : Optional.empty();
             copy.addData(home);
             String compared = "";

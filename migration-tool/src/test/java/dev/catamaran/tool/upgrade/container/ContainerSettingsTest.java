@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.catamaran.tool.companion.SecretSeed;
+import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.nio.file.Path;
@@ -217,8 +217,8 @@ class ContainerSettingsTest {
 
     private Map<String, String> variablesOfNacos3(Path workspace) throws Exception {
         Path saved = workspace.resolve("settings.json");
-        SecretSeed.create(saved);
-        return container.read().forRelease("3.0.3", SecretSeed.read(saved)).nacos2();
+        AuthSecretSeed.create(saved);
+        return container.read().forRelease("3.0.3", AuthSecretSeed.read(saved)).nacos2();
     }
 
     @Test

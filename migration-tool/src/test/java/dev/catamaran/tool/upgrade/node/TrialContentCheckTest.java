@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TrialContentTest {
+class TrialContentCheckTest {
     private static final ContentKey CONFIG =
             ContentKey.of(ContentKey.Type.CONFIG, List.of("shop", "G", "a.yaml"));
     private static final ContentKey USER = new ContentKey(ContentKey.Type.USER, "auditor");
 
     private final Map<ContentKey, String> running = new HashMap<>(Map.of(CONFIG, "1", USER, ""));
-    private final TrialContent content = new TrialContent(serving(running));
+    private final TrialContentCheck content = new TrialContentCheck(serving(running));
 
-    private static TrialContent.Source serving(Map<ContentKey, String> items) {
+    private static TrialContentCheck.Source serving(Map<ContentKey, String> items) {
         return () -> new Content(Map.copyOf(items), Set.of(), 0);
     }
 
@@ -35,7 +35,7 @@ class TrialContentTest {
 
     @Test
     void anotherValueFailsUnlessItWasPublishedMeanwhile() throws IOException {
-        TrialContent.Source trial = serving(Map.of(CONFIG, "2", USER, ""));
+        TrialContentCheck.Source trial = serving(Map.of(CONFIG, "2", USER, ""));
         assertThatThrownBy(() -> content.requireIn(trial, false)).hasMessageContaining("a.yaml");
         running.put(CONFIG, "3");
         assertThat(content.requireIn(trial, false)).contains("1 config", "1 user");
@@ -43,8 +43,8 @@ class TrialContentTest {
 
     @Test
     void aStoppedServerIsNotTakenForAnEmptyOne() throws IOException {
-        TrialContent stopped =
-                new TrialContent(
+        TrialContentCheck stopped =
+                new TrialContentCheck(
                         () -> {
                             throw new IOException("refused");
                         });

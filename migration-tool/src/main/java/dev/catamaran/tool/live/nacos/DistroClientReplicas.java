@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 
 /** A server's replicas of the gRPC clients that are connected to its peers. */
-public record ClientReplicas(LiveServer server) {
+public record DistroClientReplicas(LiveServer server) {
     private static final int PARALLEL = 8;
 
     /**

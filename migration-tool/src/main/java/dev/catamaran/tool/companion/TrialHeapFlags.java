@@ -1,11 +1,11 @@
 package dev.catamaran.tool.companion;
 
 /** The small initial heap that keeps a trial start from taking the running server's memory. */
-public final class TrialHeap {
+public final class TrialHeapFlags {
     static final int INITIAL_MB = 192;
     static final int YOUNG_MB = 128;
 
-    private TrialHeap() {}
+    private TrialHeapFlags() {}
 
     /** Java refuses an initial heap above the maximum, which is 0 here if it is unknown. */
     static boolean fitsIn(int maximumMb) {

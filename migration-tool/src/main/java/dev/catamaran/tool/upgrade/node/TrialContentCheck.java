@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Compares the content of a trial server with that of the running one. The running server is read
  * before and after, and only what stayed the same is compared.
  */
-public final class TrialContent {
+public final class TrialContentCheck {
     /** Reads one server. */
     interface Source {
         Content read() throws IOException;
@@ -26,14 +26,14 @@ public final class TrialContent {
     private final Source running;
     private final Optional<Content> before;
 
-    TrialContent(Source running) {
+    TrialContentCheck(Source running) {
         this.running = running;
         this.before = readIfPossible(running);
     }
 
     /** Takes the first reading, which must precede any copy of the server's store. */
-    public static TrialContent begin(Member node, String contextPath, Credentials login) {
-        return new TrialContent(source(node.toString(), contextPath, login));
+    public static TrialContentCheck begin(Member node, String contextPath, Credentials login) {
+        return new TrialContentCheck(source(node.toString(), contextPath, login));
     }
 
     private static Source source(String address, String contextPath, Credentials login) {
@@ -56,7 +56,7 @@ public final class TrialContent {
     }
 
     /** For a caller that shows no result, and so must not skip the comparison. */
-    public TrialContent requireReadable() throws IOException {
+    public TrialContentCheck requireReadable() throws IOException {
         if (before.isEmpty()) {
             throw new IOException(
                     "the running server's content cannot be read for the comparison. Run catamaran"

@@ -14,13 +14,13 @@ import java.util.Optional;
  * The random text from which all servers of a cluster get the secrets that Nacos 3.x insists on. It
  * is kept beside the saved settings.
  */
-public final class SecretSeed {
+public final class AuthSecretSeed {
     /** The script node.sh uses the same name. */
     private static final String FILE = "secret-seed";
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private SecretSeed() {}
+    private AuthSecretSeed() {}
 
     public static String random() {
         byte[] bytes = new byte[32];

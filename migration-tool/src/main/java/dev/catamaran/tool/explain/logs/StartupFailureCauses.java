@@ -9,7 +9,7 @@ import java.util.Set;
  * Joins the entry that ends a failed start with its root cause, which only an earlier stack trace
  * has.
  */
-final class FailedStarts {
+final class StartupFailureCauses {
     static final String CAUSED_BY = "Caused by: ";
     private static final String FAILED = "Nacos failed to start";
 
