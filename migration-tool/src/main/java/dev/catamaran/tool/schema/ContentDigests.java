@@ -16,7 +16,7 @@ public final class ContentDigests {
     private ContentDigests() {}
 
     /**
-     * The {@link ContentKey#digest digests} of all configs, namespaces, users, roles and
+     * The {@link ContentKey#digest digests} of all configs, betas, namespaces, users, roles and
      * permissions.
      */
     public static Set<String> of(NacosDatabase database) throws SchemaException {
@@ -41,6 +41,13 @@ public final class ContentDigests {
                                                                 key.config().orElseThrow(), md5))));
             }
             add(digests, ContentKey.Type.NAMESPACE, rows(statement, "tenant_id", "tenant_info"));
+            for (String table : List.of("config_info_beta", "config_info_gray")) {
+                add(
+                        digests,
+                        ContentKey.Type.BETA,
+                        rows(statement, "tenant_id, group_id, data_id", table));
+            }
+            digests.add(ContentKey.BETAS_LISTED);
             add(digests, ContentKey.Type.USER, rows(statement, "username", "users"));
             add(digests, ContentKey.Type.ROLE, rows(statement, "`role`, username", "roles"));
             add(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Compares a server's content with the last reading that passed. A config may differ if its history
@@ -44,6 +45,13 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
         String node = job.mark(JobProgress.NODE).orElse(observer.file().addresses().get(0));
         // lost content may be the very reason for a rollback
         boolean onlyReports = accepted || job.progress().rollback();
+        // these steps are the last chance before the first new server converts the betas
+        Predicate<ConfigKey> newBetas =
+                saved.isEmpty()
+                                || step.kind() == Step.Kind.PROVE
+                                || step.kind() == Step.Kind.FINALIZED
+                        ? job.betaCandidates()
+                        : config -> false;
         List<Comparison> result = new ArrayList<>();
         List<String> unreadable =
                 observer.poll(
@@ -52,9 +60,9 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                         () -> {
                             result.add(
                                     saved.isPresent()
-                                            ? compare(saved.get(), node)
+                                            ? compare(saved.get(), node, newBetas)
                                             : new Comparison(
-                                                    client().read(node, config -> true), Set.of()));
+                                                    client().read(node, newBetas), Set.of()));
                             return List.of();
                         });
         if (result.isEmpty()) {
@@ -84,7 +92,7 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
             Optional<Content> saved = job.store().content();
             return !accepted
                     && saved.isPresent()
-                    && !compare(saved.get(), node).differences().isEmpty();
+                    && !compare(saved.get(), node, config -> false).differences().isEmpty();
         } catch (IOException unreadable) {
             return false;
         }
@@ -93,25 +101,25 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
     private record Comparison(Content now, Set<String> differences) {}
 
     /** A deletion between two pages hides another config, so a difference must show twice. */
-    private Comparison compare(Content before, String node) throws IOException {
-        Comparison first = compareOnce(before, node);
+    private Comparison compare(Content before, String node, Predicate<ConfigKey> newBetas)
+            throws IOException {
+        Comparison first = compareOnce(before, node, newBetas);
         if (first.differences().isEmpty()) {
             return first;
         }
-        Comparison second = compareOnce(before, node);
+        Comparison second = compareOnce(before, node, newBetas);
         second.differences().retainAll(first.differences());
         return second;
     }
 
-    private Comparison compareOnce(Content before, String node) throws IOException {
-        // the last chance before the first new server converts them
-        boolean looksForNewBetas =
-                step.kind() == Step.Kind.PROVE || step.kind() == Step.Kind.FINALIZED;
+    private Comparison compareOnce(Content before, String node, Predicate<ConfigKey> newBetas)
+            throws IOException {
+
         Content now =
                 client().read(
                                 node,
                                 config ->
-                                        looksForNewBetas
+                                        newBetas.test(config)
                                                 || before.md5(
                                                                 new ContentKey(
                                                                         ContentKey.Type.BETA,
@@ -179,7 +187,8 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                 observer.file().addresses().stream()
                         .filter(other -> !other.equals(node))
                         .findFirst();
-        return peer.isPresent() && compare(before, peer.get()).differences().isEmpty()
+        return peer.isPresent()
+                        && compare(before, peer.get(), config -> false).differences().isEmpty()
                 ? new StepFailedException(
                         failure.getMessage()
                                 + "\nThe other servers have it. Compare their database settings")

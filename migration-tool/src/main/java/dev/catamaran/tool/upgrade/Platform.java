@@ -85,4 +85,9 @@ public interface Platform {
     default List<String> leftBehind(boolean upgraded) {
         return List.of();
     }
+
+    /** The digests of what the servers' MySQL database holds now; none if that is unknown. */
+    default Set<String> databaseDigests() throws IOException, InterruptedException {
+        return Set.of();
+    }
 }

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -8,6 +10,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,6 +42,17 @@ final class RunningJob {
 
     boolean refusesWhileStopped() {
         return platform.refusesWhileStopped();
+    }
+
+    /** Nacos has no list of betas, so without the database's each config takes one call. */
+    Predicate<ConfigKey> betaCandidates() throws InterruptedException {
+        boolean onMysql =
+                progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.SCHEMA);
+        try {
+            return Content.betaCandidates(onMysql ? platform.databaseDigests() : Set.of());
+        } catch (IOException unreadable) {
+            return config -> true;
+        }
     }
 
     JobStore store() {

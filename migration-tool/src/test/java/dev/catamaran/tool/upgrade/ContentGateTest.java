@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.SwapTest.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.companion.LdapCompatibility;
+import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
@@ -198,5 +199,15 @@ class ContentGateTest {
                                 .readValue(
                                         JsonMapper.shared().writeValueAsBytes(read), Content.class))
                 .isEqualTo(read);
+    }
+
+    @Test
+    void onlyTheDatabasesBetasAreAskedForUnlessItDoesNotListThem() {
+        ConfigKey plain = new ConfigKey("", "G", "plain");
+        assertThat(Content.betaCandidates(database.digests()))
+                .accepts(SimulatedContent.CONFIG.config().orElseThrow())
+                .rejects(plain);
+        assertThat(Content.betaCandidates(Set.of(SimulatedContent.CONFIG.digest("first"))))
+                .accepts(plain);
     }
 }

@@ -746,4 +746,9 @@ final class SimulatedCluster implements ClusterClient, Platform, Ticker {
     public List<String> bootProblems() {
         return bootProblems;
     }
+
+    @Override
+    public Set<String> databaseDigests() {
+        return content.digests();
+    }
 }

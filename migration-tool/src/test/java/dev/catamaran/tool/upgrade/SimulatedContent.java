@@ -6,6 +6,7 @@ import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,5 +86,11 @@ final class SimulatedContent implements ContentClient {
     public Optional<String> md5(String address, ConfigKey config) {
         return Optional.ofNullable(
                 items.get(new ContentKey(ContentKey.Type.CONFIG, config.indexKey())));
+    }
+
+    Set<String> digests() {
+        Set<String> digests = new HashSet<>(Set.of(ContentKey.BETAS_LISTED));
+        items.forEach((key, md5) -> digests.add(key.digest(md5)));
+        return digests;
     }
 }

@@ -8,6 +8,8 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.MariaDb;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.schema.ContentDigests;
+import dev.catamaran.tool.schema.NacosDatabase;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
@@ -43,7 +45,10 @@ class ContentFiguresIT {
                                     "-cp",
                                     System.getProperty("java.class.path"),
                                     getClass().getName(),
-                                    nacos.url().replace("http://", ""))
+                                    nacos.url().replace("http://", ""),
+                                    nacos.database("db.url.0"),
+                                    nacos.database("db.user"),
+                                    nacos.database("db.password"))
                             .redirectErrorStream(true)
                             .start();
             String output = new String(comparison.getInputStream().readAllBytes(), UTF_8);
@@ -82,7 +87,13 @@ class ContentFiguresIT {
                 new HttpCluster(
                         "/nacos", new Credentials(ConfigNacos.ADMIN, ConfigNacos.PASSWORD), "")) {
             long start = System.nanoTime();
-            Content first = cluster.content().read(args[0], config -> true);
+            Content first =
+                    cluster.content()
+                            .read(
+                                    args[0],
+                                    Content.betaCandidates(
+                                            ContentDigests.of(
+                                                    NacosDatabase.of(args[1], args[2], args[3]))));
             System.out.printf("with the search for betas: %.1f s%n", secondsSince(start));
             start = System.nanoTime();
             Content later =

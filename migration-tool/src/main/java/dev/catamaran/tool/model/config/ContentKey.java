@@ -12,6 +12,11 @@ import java.util.Optional;
  * @param name its parts, joined by {@link ConfigKey#SEPARATOR}
  */
 public record ContentKey(Type type, String name) {
+    /**
+     * Stands among a database's digests if they cover its betas, which earlier versions left out.
+     */
+    public static final String BETAS_LISTED = "betas";
+
     /** What an upgrade must keep, besides the naming records. */
     public enum Type {
         CONFIG,

@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -265,5 +266,10 @@ public final class HostsPlatform implements Platform {
 
     private String each(Function<Hosts.Host, String> value) {
         return hosts.machines().stream().map(value).distinct().collect(Collectors.joining(" or "));
+    }
+
+    @Override
+    public Set<String> databaseDigests() throws IOException, InterruptedException {
+        return SchemaAnswer.digests(at(file.addresses().get(0)).ask("schema-check", "--digests"));
     }
 }

@@ -74,4 +74,9 @@ public record PlatformWithHooks(Platform platform, ProcessRunner hooks) implemen
     public Optional<String> targetRelease() {
         return platform.targetRelease();
     }
+
+    @Override
+    public Set<String> databaseDigests() throws IOException, InterruptedException {
+        return platform.databaseDigests();
+    }
 }

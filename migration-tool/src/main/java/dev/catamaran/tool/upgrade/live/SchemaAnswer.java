@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -67,5 +68,10 @@ public final class SchemaAnswer {
                                         .map(JsonNode::asString)
                                         .collect(Collectors.toSet()))
                         : Map.of());
+    }
+
+    /** The digests in an answer; none if it has none. */
+    public static Set<String> digests(CommandProcess.Output output) {
+        return of("", output).stores().getOrDefault("", Set.of());
     }
 }

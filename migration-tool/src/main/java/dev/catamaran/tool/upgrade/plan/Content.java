@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -105,5 +106,15 @@ public record Content(
                                     : count + " " + type.title() + (count == 1 ? "" : "s");
                         })
                 .collect(Collectors.joining(", "));
+    }
+
+    /**
+     * The configs that may have a beta, going by a database's digests; all, if these do not tell.
+     */
+    public static Predicate<ConfigKey> betaCandidates(Set<String> digests) {
+        return config ->
+                !digests.contains(ContentKey.BETAS_LISTED)
+                        || digests.contains(
+                                new ContentKey(ContentKey.Type.BETA, config.indexKey()).digest(""));
     }
 }
