@@ -2,6 +2,7 @@ package dev.catamaran.tool.live;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
@@ -47,5 +48,9 @@ public final class HostNames {
     /** The address at which the tool's HTTP clients reach this host. */
     public static InetAddress resolve(String host) throws UnknownHostException {
         return RESOLVER.resolve(host)[0];
+    }
+
+    public static List<InetAddress> resolveAll(String host) throws UnknownHostException {
+        return List.of(RESOLVER.resolve(host));
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 public final class Parallel {
 
     public interface Request<K, V> {
-        V ask(K key) throws IOException;
+        V ask(K key) throws IOException, InterruptedException;
     }
 
     private Parallel() {}

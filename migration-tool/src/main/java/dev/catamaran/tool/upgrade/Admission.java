@@ -157,7 +157,10 @@ public final class Admission {
                         "a healthy cluster",
                         Duration.ofSeconds(15),
                         () -> observer.state().unready(allowed)));
-        platform.traffic().describe().forEach(note -> observer.log().accept("  note: " + note));
+        platform.inspector()
+                .traffic()
+                .describe()
+                .forEach(note -> observer.log().accept("  note: " + note));
         String release =
                 observer.awaitState("a healthy cluster", now -> now.unready(allowed))
                         .nodes()

@@ -76,26 +76,6 @@ public final class Driver {
             Set<String> accepted,
             Predicate<Step> confirms) {
 
-        /** Confirms no step but FINALIZED. */
-        public Options(
-                Optional<String> until,
-                boolean acceptMissing,
-                boolean takeOver,
-                Predicate<OrderResult> confirmsFinalize,
-                String operator,
-                String host,
-                Set<String> accepted) {
-            this(
-                    until,
-                    acceptMissing,
-                    takeOver,
-                    confirmsFinalize,
-                    operator,
-                    host,
-                    accepted,
-                    step -> false);
-        }
-
         /** Accepts no change. */
         public Options(
                 Optional<String> until,
@@ -104,7 +84,15 @@ public final class Driver {
                 Predicate<OrderResult> confirmsFinalize,
                 String operator,
                 String host) {
-            this(until, acceptMissing, takeOver, confirmsFinalize, operator, host, Set.of());
+            this(
+                    until,
+                    acceptMissing,
+                    takeOver,
+                    confirmsFinalize,
+                    operator,
+                    host,
+                    Set.of(),
+                    step -> false);
         }
     }
 
@@ -132,7 +120,7 @@ public final class Driver {
         this.job = new RunningJob(observer, platform, store, progress);
         this.canaries = new Canaries(observer, store.id(), options.host());
         this.gate = new Gate(observer, job, canaries, options.accepted());
-        this.sequence = new RestartSequence(gate, watcher, platform.traffic());
+        this.sequence = new RestartSequence(gate, watcher, platform.inspector().traffic());
         this.phases =
                 new PhaseChange(
                         observer,

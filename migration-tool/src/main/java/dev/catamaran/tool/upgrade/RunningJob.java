@@ -41,7 +41,7 @@ final class RunningJob {
     }
 
     boolean refusesWhileStopped() {
-        return platform.refusesWhileStopped();
+        return platform.inspector().refusesWhileStopped();
     }
 
     /** Nacos has no list of betas, so without the database's each config takes one call. */
@@ -49,7 +49,8 @@ final class RunningJob {
         boolean onMysql =
                 progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.SCHEMA);
         try {
-            return Content.betaCandidates(onMysql ? platform.databaseDigests() : Set.of());
+            return Content.betaCandidates(
+                    onMysql ? platform.inspector().databaseDigests() : Set.of());
         } catch (IOException unreadable) {
             return config -> true;
         }
@@ -61,7 +62,7 @@ final class RunningJob {
 
     /** How long persistent writes may wait while the last Nacos 1.x server is replaced. */
     Duration writeGap() throws IOException {
-        return store.baseline().writeGap().plus(platform.extraWriteGap());
+        return store.baseline().writeGap().plus(platform.inspector().extraWriteGap());
     }
 
     /**
@@ -70,7 +71,7 @@ final class RunningJob {
      */
     List<String> bootProblems() {
         try {
-            return platform.bootProblems();
+            return platform.inspector().bootProblems();
         } catch (IOException e) {
             return List.of("What would start at boot cannot be read: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -82,7 +83,9 @@ final class RunningJob {
     void requireSameAfterReboot() throws StepFailedException, InterruptedException {
         List<String> problems =
                 observer.poll(
-                        "the units that start at boot", Duration.ZERO, platform::bootProblems);
+                        "the units that start at boot",
+                        Duration.ZERO,
+                        platform.inspector()::bootProblems);
         if (!problems.isEmpty()) {
             throw new StepFailedException.UndoWouldNotHelp(
                     "the step has passed its gate, but a reboot could break the cluster:\n  "
@@ -212,7 +215,7 @@ final class RunningJob {
             throws IOException, StepFailedException, InterruptedException {
         String key = key(name, address);
         // a call to the address of a stopped container waits for its timeout, inside the gap
-        boolean mayRun = !platform.isStopped(address);
+        boolean mayRun = !platform.inspector().isStopped(address);
         if ((mayRun && answers.problems().isEmpty()) || hasRun(name, address)) {
             return;
         }

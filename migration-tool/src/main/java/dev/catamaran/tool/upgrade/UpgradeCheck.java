@@ -101,16 +101,25 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (hasContent) {
             store.begin();
         }
-        CheckResult result =
-                new CheckResult(findings, notes)
-                        .and(platform.check(cluster, instances, store.dispensable()));
+        CheckResult result = new CheckResult(findings, notes);
+        try {
+            result =
+                    result.and(platform.inspector().check(cluster, instances, store.dispensable()));
+        } catch (IOException e) {
+            String check = observer.file().hosts().isPresent() ? "node-unusable" : "kubernetes";
+            String remedy = "repair that, or run catamaran upgrade init again";
+            Finding unreadable = new Finding("", check, String.valueOf(e.getMessage()), remedy);
+            result = result.and(CheckResult.of(List.of(unreadable)));
+        }
         if (hasContent) {
             result =
                     result.and(store.end(result.stores()))
                             .and(new CheckResult(List.of(), defaultPasswordNote()));
         }
         if (observer.file().way() != Way.SINGLE) {
-            result = result.and(new CheckResult(List.of(), platform.traffic().describe()));
+            result =
+                    result.and(
+                            new CheckResult(List.of(), platform.inspector().traffic().describe()));
         }
         if (healthy) {
             result = result.and(clients());

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
  * Servers, their homes and writing clients in virtual time. It notes as a violation whatever would
  * harm a real cluster, and loses writes where Nacos 1.x would.
  */
-final class SimulatedCluster implements ClusterClient, Platform, Ticker {
+final class SimulatedCluster implements ClusterClient, Platform, PlatformInspector, Ticker {
 
     static final String COMPANION = "10.0.0.1:8858";
 

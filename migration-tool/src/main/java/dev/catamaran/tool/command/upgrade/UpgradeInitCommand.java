@@ -10,9 +10,15 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.compose.ComposeInit;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.hosts.HostsInit;
+import dev.catamaran.tool.upgrade.kubernetes.KubernetesInit;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -29,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -125,40 +132,75 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             + " repeated. None is needed.")
     private List<String> via = new ArrayList<>();
 
-    @Mixin private ComposeOptions compose;
-    @Mixin private KubernetesOptions kubernetes;
+    @Option(
+            names = "--compose",
+            paramLabel = "FILE",
+            description =
+                    "The Compose file of a cluster that runs on this machine; may be"
+                            + " repeated, like docker compose -f.")
+    private List<Path> composeFiles = new ArrayList<>();
+
+    @Option(
+            names = "--statefulset",
+            paramLabel = "NAME",
+            description = "The StatefulSet of a cluster, in the current context of kubectl.")
+    private @Nullable String statefulSet;
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            description = "With --statefulset: its namespace; default that of the context.")
+    private @Nullable String namespace;
+
     @Mixin private AdminLogin login;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (compose.given() || kubernetes.given() || image != null || nacos2Image != null) {
-            return initContainers();
-        }
-        if (member.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "Missing required option: '--member=ADDRESS', or else --compose or"
-                            + " --statefulset");
-        }
-        if ((ssh == null) != (nacos2 == null)
-                || (ssh == null ? sshConfig != null : example != null)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "Give --ssh USER and --nacos2 ARCHIVE together, or else --for KIND");
-        }
-        if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--ssh takes a user's name alone; the hosts come from the member list");
-        }
-        ServerAddress address = MemberOptions.address(member, spec);
-        Credentials credentials = login.credentials(spec);
         List<Finding> findings = new ArrayList<>();
         if (Files.exists(out)) {
             findings.add(
                     new Finding(
                             "", "file-exists", out + " exists", "name another file with --out"));
         }
+        boolean inContainers =
+                !composeFiles.isEmpty()
+                        || Stream.of(statefulSet, namespace, image, nacos2Image)
+                                .anyMatch(Objects::nonNull);
+        NewFile file;
+        try {
+            file = NewFile.of(inContainers ? containers() : hosts(findings), findings);
+        } catch (StepFailedException refusal) {
+            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+        }
+        Files.writeString(out, file.text(), StandardOpenOption.CREATE_NEW);
+        String count =
+                file.nodes().size() == 1 ? "a single server" : file.nodes().size() + " nodes";
+        String next = inContainers || ssh != null ? "Read it" : "Adapt its commands";
+        return new Replies(spec, json)
+                .done(
+                        List.of(
+                                "Wrote %s with %s. %s, then run:".formatted(out, count, next),
+                                "  catamaran upgrade check " + out),
+                        List.of(),
+                        Map.of("file", out.toString(), "nodes", file.nodes()));
+    }
+
+    private NewFile.Source hosts(List<Finding> findings) throws IOException, InterruptedException {
+        if (member.isEmpty()) {
+            throw wrong(
+                    "Missing required option: '--member=ADDRESS', or else --compose or"
+                            + " --statefulset");
+        }
+        if ((ssh == null) != (nacos2 == null)
+                || (ssh == null ? sshConfig != null : example != null)) {
+            throw wrong("Give --ssh USER and --nacos2 ARCHIVE together, or else --for KIND");
+        }
+        if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
+            throw wrong("--ssh takes a user's name alone; the hosts come from the member list");
+        }
+        ServerAddress address = MemberOptions.address(member, spec);
+        Credentials credentials = login.credentials(spec);
+
         Listing cluster = list(address, credentials, findings);
         List<Member> members = cluster.members();
         Way way = Way.of(members.size(), cluster.version());
@@ -173,60 +215,56 @@ final class UpgradeInitCommand implements Callable<Integer> {
             }
             Finding.ofVia(way, via).ifPresent(findings::add);
         }
-        String text;
-        try {
-            if (ssh != null && nacos2 != null) {
-                text =
-                        new HostsInit(
-                                        ssh,
-                                        Optional.ofNullable(sshConfig),
-                                        nacos2,
-                                        via.stream().map(Path::of).toList())
-                                .text(way, members, cluster.contextPath(), findings);
-            } else if (findings.isEmpty()) {
-                text =
-                        Objects.requireNonNullElse(example, Example.SYSTEMD)
-                                .text(members, cluster.contextPath());
-            } else {
-                throw StepFailedException.of("no file was written", findings);
-            }
-        } catch (StepFailedException refusal) {
-            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+        if (ssh == null || nacos2 == null) {
+            Example commands = Objects.requireNonNullElse(example, Example.SYSTEMD);
+            return found -> found.isEmpty() ? commands.text(members, cluster.contextPath()) : "";
         }
-        Files.writeString(out, text, StandardOpenOption.CREATE_NEW);
-        return new Replies(spec, json)
-                .done(
-                        List.of(
-                                "Wrote %s with %s. %s, then run:"
-                                        .formatted(
-                                                out,
-                                                InitRequest.count(members.size()),
-                                                ssh == null ? "Adapt its commands" : "Read it"),
-                                "  catamaran upgrade check " + out),
-                        List.of(),
-                        Map.of(
-                                "file", out.toString(),
-                                "nodes", members.stream().map(Member::toString).toList()));
+        List<Path> hops = via.stream().map(Path::of).toList();
+        HostsInit init = new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2, hops);
+        return found -> init.text(way, members, cluster.contextPath(), found);
     }
 
-    private int initContainers() throws IOException, InterruptedException {
+    private NewFile.Source containers() {
         boolean forHosts =
                 !member.isEmpty()
                         || example != null
                         || ssh != null
                         || nacos2 != null
                         || sshConfig != null;
+        boolean kubernetes = statefulSet != null || namespace != null;
         if (forHosts
-                || compose.given() == kubernetes.given()
+                || composeFiles.isEmpty() != kubernetes
                 || image == null
                 || nacos2Image == null) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw wrong(
                     "For containers give --image, --nacos2-image and either --compose or"
                             + " --statefulset, without --member, --for, --ssh or --nacos2");
         }
-        InitRequest request = new InitRequest(spec, out, json, image, nacos2Image, via);
-        return compose.given() ? compose.init(request) : kubernetes.init(request);
+        if (kubernetes) {
+            if (statefulSet == null
+                    || !statefulSet.matches(Kubernetes.NAME)
+                    || (namespace != null && !namespace.matches(Kubernetes.NAME))) {
+                throw wrong(
+                        "Give --statefulset and --namespace a name as kubectl get statefulsets -A"
+                                + " shows it");
+            }
+            return new KubernetesInit(
+                    statefulSet, Optional.ofNullable(namespace), image, nacos2Image, via);
+        }
+        for (Path file : composeFiles) {
+            if (!Files.isRegularFile(file)) {
+                throw wrong(
+                        "--compose " + file + " is not a file: name the cluster's Compose file");
+            }
+        }
+        List<Path> files =
+                composeFiles.stream().map(one -> one.toAbsolutePath().normalize()).toList();
+        return new ComposeInit(
+                DockerEngine.local(CommandProcess.WITHOUT_JOB), files, image, nacos2Image, via);
+    }
+
+    private ParameterException wrong(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     /** The version is empty if no server has answered. */

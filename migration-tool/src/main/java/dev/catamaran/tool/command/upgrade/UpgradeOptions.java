@@ -6,7 +6,9 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.compose.ComposePlatform;
 import dev.catamaran.tool.upgrade.file.Compose;
+import dev.catamaran.tool.upgrade.file.Deployment;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -16,10 +18,13 @@ import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
-import dev.catamaran.tool.upgrade.live.PlatformWithHooks;
 import dev.catamaran.tool.upgrade.live.ProcessRunner;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.CommandTranslator;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.platform.TrialClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,24 +84,30 @@ final class UpgradeOptions {
 
         /** The file's platform, with the output of its commands in a job's folder. */
         Platform platform(Path folder) {
-            ProcessRunner commands = new ProcessRunner(file, directory(), folder);
+            PlatformContext context = context(folder);
             return file.deployment().isEmpty()
-                    ? commands
-                    : new PlatformWithHooks(builtIn(folder), commands);
+                    ? new ProcessRunner(file, directory(), folder)
+                    : new CommandTranslator(context, control(context));
         }
 
-        private Platform builtIn(Path folder) {
-            if (file.deployment(Compose.class).isPresent()) {
-                return ComposeOptions.platform(this, folder);
+        private ServerControl control(PlatformContext context) {
+            Deployment deployment = file.deployment().orElseThrow();
+            if (deployment instanceof Compose) {
+                return new ComposePlatform(context);
             }
-            if (file.deployment(Kubernetes.class).isPresent()) {
-                return KubernetesOptions.platform(this, folder);
-            }
-            return new HostsPlatform(
+            return deployment instanceof Kubernetes
+                    ? new KubernetesPlatform(context)
+                    : new HostsPlatform(context);
+        }
+
+        private PlatformContext context(Path folder) {
+            return new PlatformContext(
                     file,
+                    directory(),
+                    folder,
                     new CommandProcess(directory(), folder, file.times().command()),
-                    admin,
-                    trialComparesContent,
+                    new TrialClient(admin, trialComparesContent),
+                    Ticker.SYSTEM,
                     printer::progress);
         }
 

@@ -161,7 +161,10 @@ final class UpgradeRun {
                                 admission.upgrade(session.platformForCheck(), common.accepted());
                         case ROLLBACK ->
                                 admission.rollback(
-                                        () -> session.platformForCheck().targetRelease());
+                                        () ->
+                                                session.platformForCheck()
+                                                        .inspector()
+                                                        .targetRelease());
                         case RESTART -> admission.restart(session.platformForCheck());
                     };
             List<Step> steps = steps(progress, verb);

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.compose.ComposeModel.DATA;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
@@ -29,10 +30,6 @@ final class ComposeFindings {
                             + HOME
                             + "(/conf|/(bin|target|plugins/peer-finder)(/.*)?|/data/.+)?");
 
-    /** The images of programs that replace or restart other containers by themselves. */
-    private static final Pattern CONTROLLER =
-            Pattern.compile("(.*/)?(watchtower|ouroboros|autoheal|doco-cd)([:@].*)?");
-
     private final ComposeModel model;
     private final Member address;
     private final String service;
@@ -56,21 +53,6 @@ final class ComposeFindings {
         all.image(container, imageId);
         all.drift(container);
         return all.findings;
-    }
-
-    static List<Finding> ofEngine(List<Container> containers) {
-        return containers.stream()
-                .filter(one -> one.isRunning() && CONTROLLER.matcher(one.imageName()).matches())
-                .map(
-                        one ->
-                                new Finding(
-                                        "",
-                                        "controller",
-                                        "the container %s (%s) may replace or restart a server during a step"
-                                                .formatted(one.name(), one.imageName()),
-                                        "stop it until the upgrade has ended: docker stop "
-                                                + one.name()))
-                .toList();
     }
 
     private void definition(Container container) {

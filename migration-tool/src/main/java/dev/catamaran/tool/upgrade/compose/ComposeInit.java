@@ -1,19 +1,14 @@
 package dev.catamaran.tool.upgrade.compose;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Compose;
-import dev.catamaran.tool.upgrade.file.InvalidFileException;
-import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,35 +25,20 @@ import tools.jackson.databind.json.JsonMapper;
  * @param files the Compose files, as absolute paths
  * @param via the images of the releases that a roll passes
  */
-public record ComposeInit(List<Path> files, String image, String nacos2Image, List<String> via)
+public record ComposeInit(
+        DockerEngine engine, List<Path> files, String image, String nacos2Image, List<String> via)
         implements NewFile.Source {
 
     @Override
-    public NewFile read(List<Finding> earlier) throws StepFailedException, InterruptedException {
-        List<Finding> findings = new ArrayList<>(earlier);
-        try {
-            Optional<NewFile> written = read(findings, ComposeCheck.remoteEngine());
-            if (findings.isEmpty()) {
-                return written.orElseThrow();
-            }
-        } catch (IOException e) {
-            findings.add(ComposeCheck.unreadable(e));
-        } catch (InvalidFileException e) {
-            findings.add(
-                    new Finding(
-                            "", "unsupported", String.valueOf(e.getMessage()), Finding.OTHER_WAYS));
-        }
-        throw StepFailedException.of("no file was written", findings);
+    public Finding unreadable(IOException failure) {
+        return EngineCheck.unreadable(true, failure);
     }
 
-    private Optional<NewFile> read(List<Finding> findings, Optional<Finding> remote)
-            throws IOException, InterruptedException, InvalidFileException {
-        if (remote.isPresent()) {
-            findings.add(remote.get());
-            return Optional.empty();
-        }
-        List<Container> all = Docker.containers();
-        ComposeModel model = Docker.resolve(project(all), files);
+    @Override
+    public String text(List<Finding> findings) throws IOException, InterruptedException {
+        engine.requireLocal();
+        List<Container> all = engine.containers();
+        ComposeModel model = ComposeModel.resolve(engine, project(all), files);
         List<Container> running =
                 all.stream()
                         .filter(Container::isRunning)
@@ -71,44 +50,15 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image, Li
                         .toList();
         Map<String, String> services = services(model.project(), running, findings);
         if (services.isEmpty()) {
-            return Optional.empty();
+            return "";
         }
         requireAllFiles(running, services, findings);
-        ComposeCheck check =
-                new ComposeCheck(
-                        new Compose(model.project(), List.of(), "", image, nacos2Image, services),
-                        model,
-                        all);
-
-        for (Map.Entry<String, String> node : services.entrySet()) {
-            check.node(node.getKey(), node.getValue());
-        }
-        Way way =
-                Way.of(
-                        services.size(),
-                        check.settings().values().stream()
-                                .map(one -> one.process().version())
-                                .findFirst()
-                                .orElse(""));
-        check.engineAndImages(way, via);
-        Finding.ofVia(way, via).filter(any -> !check.settings().isEmpty()).ifPresent(findings::add);
-        findings.addAll(check.findings());
-        // the login and --accept are given later, to upgrade check
-        ContainerSettings.judge(check.settings(), true, false, Set.of()).findings().stream()
-                .filter(finding -> !finding.check().equals("setting-dropped"))
-                .forEach(findings::add);
-        if (!findings.isEmpty()) {
-            return Optional.empty();
-        }
-        String text =
-                way.adapt(
-                        text(
-                                model.project(),
-                                services,
-                                check.settings().values().iterator().next().contextPath()),
-                        via);
-        UpgradeFileReader.parse("the new file", text);
-        return Optional.of(new NewFile(text, List.copyOf(services.keySet())));
+        Compose compose = new Compose(model.project(), List.of(), "", image, nacos2Image, services);
+        List<String> nodes = List.copyOf(services.keySet());
+        String companion = "nacos-companion:" + Workspace.member(nodes.get(0)).port();
+        return head(model.project(), services)
+                + new ComposeCheck(engine, compose, model)
+                        .forNewFile(nodes, companion, via, findings);
     }
 
     /** The project may have been named by {@code -p}, which only its containers tell. */
@@ -216,26 +166,20 @@ public record ComposeInit(List<Path> files, String image, String nacos2Image, Li
         return services;
     }
 
-    private String text(String project, Map<String, String> services, String contextPath)
-            throws IOException {
+    private String head(String project, Map<String, String> services) {
         StringBuilder nodes = new StringBuilder();
         services.forEach(
                 (address, service) ->
                         nodes.append(
                                 "  - {address: %s, service: %s}\n"
                                         .formatted(quoted(address), quoted(service))));
-        try (InputStream in =
-                requireNonNull(ComposeInit.class.getResourceAsStream("upgrade.yaml"))) {
-            return new String(in.readAllBytes(), UTF_8)
-                    .formatted(
-                            quoted(project),
-                            quoted(files.stream().map(Path::toString).toList()),
-                            quoted(image),
-                            quoted(nacos2Image),
-                            nodes,
-                            Workspace.member(services.keySet().iterator().next()).port(),
-                            contextPath);
-        }
+        return Resources.text("compose/upgrade.yaml")
+                .formatted(
+                        quoted(project),
+                        quoted(files.stream().map(Path::toString).toList()),
+                        quoted(image),
+                        quoted(nacos2Image),
+                        nodes);
     }
 
     /** JSON is YAML. */

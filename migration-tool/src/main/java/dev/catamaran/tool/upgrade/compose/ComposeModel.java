@@ -2,11 +2,14 @@ package dev.catamaran.tool.upgrade.compose;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
+import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -55,8 +58,18 @@ final class ComposeModel {
         this.root = root;
     }
 
+    /** The project of these files, with its variables filled in and every profile's services. */
+    static ComposeModel resolve(DockerEngine engine, Optional<String> project, List<Path> files)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("docker", "compose", "--profile=*"));
+        project.ifPresent(name -> command.add("--project-name=" + name));
+        files.forEach(file -> command.add("--file=" + file));
+        return parse(engine.ask(DockerEngine.join(command, "config", "--format=json")));
+    }
+
     static ComposeModel parse(String json) throws IOException {
-        if (Docker.json(json) instanceof ObjectNode root && root.path("services").isObject()) {
+        if (DockerEngine.json(json) instanceof ObjectNode root
+                && root.path("services").isObject()) {
             return new ComposeModel(root);
         }
         throw new IOException("the Compose project has no services");

@@ -1,19 +1,15 @@
 package dev.catamaran.tool.upgrade.compose;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.catamaran.registry.settings.ProcessSettings;
-import dev.catamaran.tool.companion.AuthSecretSeed;
-import dev.catamaran.tool.companion.PrivateFile;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.EnginePlatform;
+import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +30,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     /** Where the service {@link #TOOL} finds this folder. */
     static final String MOUNTED = "/upgrade";
 
-    private static final String SAVED_SETTINGS = "/etc/catamaran-settings.json";
+    static final String MODEL = "project.json";
 
     /** What the nodes' services run. */
     enum Stage {
@@ -63,56 +59,17 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         return compose.files().stream().map(file -> base.resolve(file).normalize()).toList();
     }
 
-    /** The service of a node or of the companion. */
-    String service(String address) {
-        return compose.services().getOrDefault(address, member(address).host());
-    }
-
-    Path backups() throws IOException {
-        return Files.createDirectories(folder().resolve("backup"));
-    }
-
     Path file(Stage stage) {
         return folder().resolve(stage.file);
     }
 
-    void save(ComposeModel model) throws IOException {
-        write(folder().resolve("project.json"), model.toJson().getBytes(UTF_8));
-    }
-
-    void save(String service, ContainerSettings settings) throws IOException {
-        write(folder().resolve(service + ".container.json"), settings.toJson());
-        write(processFile(service), settings.process().toJson());
+    SavedFiles saved() {
+        return new SavedFiles(
+                folder(), "Name the folder that the upgrade began with as compose.dir");
     }
 
     ComposeModel model() throws IOException {
-        return ComposeModel.parse(new String(read("project.json"), UTF_8));
-    }
-
-    ContainerSettings settings(String service) throws IOException {
-        return ContainerSettings.fromJson(read(service + ".container.json"));
-    }
-
-    private Path processFile(String service) {
-        return folder().resolve(service + ".settings.json");
-    }
-
-    private byte[] read(String name) throws IOException {
-        try {
-            return Files.readAllBytes(folder().resolve(name));
-        } catch (NoSuchFileException e) {
-            throw new IOException(
-                    "%s is missing. Name the folder that the upgrade began with as compose.dir"
-                            .formatted(e.getFile()),
-                    e);
-        }
-    }
-
-    private void write(Path file, byte[] content) throws IOException {
-        Files.createDirectories(
-                folder(),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        PrivateFile.replace(file, content);
+        return ComposeModel.parse(saved().read(MODEL));
     }
 
     /** Writes the file of a stage, and returns the start of a Compose command on it. */
@@ -125,7 +82,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                 model = model.withGrpcPorts(service, member(node.getKey()).port());
             }
             if (stage == Stage.CATAMARAN) {
-                Map<String, String> variables = new HashMap<>(settings(service).member());
+                Map<String, String> variables = new HashMap<>(saved().settings(service).member());
                 variables.put("CATAMARAN_ADDRESS", node.getKey());
                 companion.ifPresent(
                         one ->
@@ -133,7 +90,9 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                                         "CATAMARAN_CONFIG_UPSTREAM", "http://" + one.address()));
                 model = withCatamaran(model, service, service, variables);
             } else if (stage == Stage.NACOS2) {
-                model = model.withImage(service, compose.nacos2Image(), settings(service).nacos2());
+                model =
+                        model.withImage(
+                                service, compose.nacos2Image(), saved().settings(service).nacos2());
             }
         }
         return compose(file(stage), model);
@@ -151,7 +110,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
             model =
                     model.withDataVolume(service)
                             .withGrpcPorts(service, member(node.getKey()).port())
-                            .withImage(service, image, settings(service).nacos2());
+                            .withImage(service, image, saved().settings(service).nacos2());
         }
         return compose(file(release), model);
     }
@@ -162,14 +121,14 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     }
 
     ComposeModel helpers(String service) throws IOException {
-        ContainerSettings settings = settings(service);
+        ContainerSettings settings = saved().settings(service);
         ComposeModel model =
                 model().withHelper(TRIAL, service, "no")
                         .withImage(TRIAL, compose.nacos2Image(), settings.trial())
                         .withHelper(TOOL, service, "no")
                         .withBindMount(TOOL, folder(), MOUNTED, false);
         if (companion.isPresent()) {
-            String name = service(companion.get().address());
+            String name = compose.service(companion.get().address());
             model =
                     model.withHelper(name, service, "unless-stopped")
                             .withImage(name, compose.nacos2Image(), settings.companion());
@@ -180,15 +139,16 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     private ComposeModel withCatamaran(
             ComposeModel model, String service, String node, Map<String, String> variables) {
         Map<String, String> all = new TreeMap<>(variables);
-        all.put(ProcessSettings.VARIABLE, SAVED_SETTINGS);
+        all.put(ProcessSettings.VARIABLE, EnginePlatform.SAVED_SETTINGS);
         return model.withImage(service, compose.image(), all)
-                .withBindMount(service, processFile(node), SAVED_SETTINGS, true);
+                .withBindMount(
+                        service, saved().processFile(node), EnginePlatform.SAVED_SETTINGS, true);
     }
 
     private List<String> compose(Path file, ComposeModel model) throws IOException {
         String head =
                 "# Written by catamaran upgrade, with all variables filled in. It holds secrets.\n";
-        write(file, (head + model.toYaml()).getBytes(UTF_8));
+        saved().write(String.valueOf(file.getFileName()), head + model.toYaml());
         return List.of(
                 "docker",
                 "compose",
@@ -199,15 +159,8 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     /** A command that runs a verb of Catamaran with a node's settings and network. */
     List<String> tool(String service, String... verb) throws IOException {
-        return Docker.join(
-                Docker.join(composeHelpers(service), "run", "--rm", "-T", "--no-deps", TOOL), verb);
-    }
-
-    Optional<String> secretSeed(boolean create) throws IOException {
-        Path saved = folder().resolve("project.json");
-        if (create) {
-            AuthSecretSeed.create(saved);
-        }
-        return AuthSecretSeed.read(saved);
+        return DockerEngine.join(
+                DockerEngine.join(composeHelpers(service), "run", "--rm", "-T", "--no-deps", TOOL),
+                verb);
     }
 }

@@ -8,6 +8,7 @@ import dev.catamaran.tool.companion.RunningServer;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,30 +21,6 @@ import java.util.List;
  * variables, and the files of its home. Files whose content does not matter are left empty.
  */
 record ContainerCopy(Path root) implements AutoCloseable {
-
-    /**
-     * Prints the process's folder in /proc, its working directory, and the time and path of each
-     * file. It needs no more than BusyBox has.
-     */
-    private static final String LIST =
-            """
-            for proc in /proc/[0-9]*; do
-              words=$(tr '\\0' '\\n' 2>/dev/null <"$proc/cmdline")
-              echo "$words" | head -n 1 | grep -q 'java$' || continue
-              echo "$words" | grep -q '^-Dnacos.home=' || continue
-              echo "$proc"
-              readlink "$proc/cwd" || exit
-              for entry in /home/nacos/*; do
-                case ${entry##*/} in
-                data | logs | work) ;;
-                *) find -L "$entry" -type f -exec stat -L -c '%Y %n' {} + ;;
-                esac
-              done
-              exit 0
-            done
-            echo 'no Nacos process runs in the container' >&2
-            exit 1
-            """;
 
     /** Java prefers the file to the system's clock. */
     private static final String SYSTEM_ZONE = "grep . /etc/timezone 2>/dev/null || date +GMT%z";
@@ -59,7 +36,7 @@ record ContainerCopy(Path root) implements AutoCloseable {
     /** Fills the copy from the container, and reads it. */
     ProcessSettings read(ContainerShell shell, Instant started)
             throws IOException, InterruptedException, Refusal {
-        List<String> lines = shell.text(LIST).lines().toList();
+        List<String> lines = shell.text(Resources.text("container/list-files.sh")).lines().toList();
         if (lines.size() < 2) {
             throw new IOException("the container's shell did not list its files");
         }

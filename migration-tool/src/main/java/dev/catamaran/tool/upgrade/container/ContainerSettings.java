@@ -7,19 +7,17 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.companion.SettingsReport;
-import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
-import dev.catamaran.tool.upgrade.hosts.SettingsReports;
-import dev.catamaran.tool.upgrade.node.TrialContentCheck;
-import dev.catamaran.tool.upgrade.node.TrialStart;
+import dev.catamaran.tool.upgrade.hosts.NodeSettings;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -66,27 +64,6 @@ public record ContainerSettings(
     /** The same with the variables for the image of this release. */
     public ContainerSettings forRelease(String release, Optional<String> seed) {
         return of(process, report, release, seed);
-    }
-
-    /** Whether the trial start asks for a login. */
-    boolean trialHasLogins() {
-        return report.logins() && !Boolean.TRUE.equals(report.derby());
-    }
-
-    /**
-     * Tests a trial server that is ready. On Derby it has an empty store of its own, and so neither
-     * users nor content.
-     */
-    public void exerciseTrial(
-            ServerAddress server, Member node, Credentials admin, boolean comparesContent)
-            throws IOException, InterruptedException {
-        Credentials login = trialHasLogins() ? admin : Credentials.NONE;
-        TrialStart.exercise(server, login, node);
-        if (comparesContent && !Boolean.TRUE.equals(report.derby())) {
-            TrialContentCheck.begin(node, server.context(), login)
-                    .requireReadable()
-                    .requireIn(server, login);
-        }
     }
 
     private static ContainerSettings of(
@@ -155,9 +132,25 @@ public record ContainerSettings(
             boolean hasLogin,
             boolean toNacos3,
             Set<String> accepted) {
-        Map<String, SettingsReport> reports = new LinkedHashMap<>();
-        nodes.forEach((address, node) -> reports.put(address, node.report));
-        return SettingsReports.judge(reports, hasLogin, toNacos3, accepted);
+        Map<String, NodeSettings> reports = new LinkedHashMap<>();
+        JsonMapper json = JsonMapper.shared();
+        nodes.forEach(
+                (at, node) -> reports.put(at, json.convertValue(node.report, NodeSettings.class)));
+        return NodeSettings.judge(reports, hasLogin, toNacos3, accepted);
+    }
+
+    /** Whether there are readings, and servers can be started from all of them. */
+    public static boolean areSound(Collection<ContainerSettings> nodes) {
+        return !nodes.isEmpty() && nodes.stream().allMatch(one -> one.report.findings().isEmpty());
+    }
+
+    /** The finding for a failure of {@link #read}. */
+    public static Finding unreadable(String address, IOException failure) {
+        return new Finding(
+                address,
+                "unreadable-settings",
+                String.valueOf(failure.getMessage()),
+                "repair that, or " + Finding.OTHER_WAYS);
     }
 
     /** The path before {@code /v1}; a slash alone for the root. */

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,7 +39,7 @@ public interface ContainerShell {
 
     /** Copies a file of the container. */
     default void copy(String path, Path file) throws IOException, InterruptedException {
-        save("cat '" + path.replace("'", "'\\''") + "'", file);
+        save("cat " + Bash.quoted(path), file);
     }
 
     /** The version of the container's Nacos, such as {@code 2.5.1}. */

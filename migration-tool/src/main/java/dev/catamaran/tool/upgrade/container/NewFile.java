@@ -1,7 +1,11 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The text of an upgrade file that {@code upgrade init} has derived, and its nodes' addresses. */
@@ -9,13 +13,37 @@ public record NewFile(String text, List<String> nodes) {
 
     /** Reads a running deployment, and changes nothing. */
     public interface Source {
+        /** The file's text, which counts only if no finding is added. */
+        String text(List<Finding> findings) throws IOException, InterruptedException;
 
-        /**
-         * Derives the file.
-         *
-         * @param earlier what the caller has found wrong already
-         * @throws StepFailedException with every reason why there is no file
-         */
-        NewFile read(List<Finding> earlier) throws StepFailedException, InterruptedException;
+        /** The finding for a deployment that cannot be read. */
+        default Finding unreadable(IOException failure) {
+            return new Finding(
+                    "", "node-unusable", String.valueOf(failure.getMessage()), "repair that");
+        }
+    }
+
+    /**
+     * Derives the file.
+     *
+     * @param earlier what the caller has found wrong already
+     * @throws StepFailedException with every reason why there is no file
+     */
+    public static NewFile of(Source source, List<Finding> earlier)
+            throws StepFailedException, InterruptedException {
+        List<Finding> findings = new ArrayList<>(earlier);
+        try {
+            String text = source.text(findings);
+            if (findings.isEmpty()) {
+                return new NewFile(text, UpgradeFileReader.parse("the new file", text).addresses());
+            }
+        } catch (IOException e) {
+            findings.add(source.unreadable(e));
+        } catch (InvalidFileException e) {
+            findings.add(
+                    new Finding(
+                            "", "unsupported", String.valueOf(e.getMessage()), Finding.OTHER_WAYS));
+        }
+        throw StepFailedException.of("no file was written", findings);
     }
 }

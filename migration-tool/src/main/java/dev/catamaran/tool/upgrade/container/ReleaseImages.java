@@ -3,9 +3,7 @@ package dev.catamaran.tool.upgrade.container;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
-import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -85,25 +83,5 @@ public record ReleaseImages(Map<String, String> releases) {
                                 new IOException(
                                         "no image of the file holds Nacos %s. Name one again, or plan anew with --take-over"
                                                 .formatted(release)));
-    }
-
-    /** The arguments of {@code catamaran} for the part of a swap that changes the data. */
-    public static List<String> dataVerb(CommandName name, Step step, Way way, String address) {
-        String action =
-                switch (name) {
-                    case PREPARE_NEW -> "set-aside";
-                    case RETURN_DERBY -> "return-derby";
-                    case START_OLD -> "put-back";
-                    default -> throw new IllegalArgumentException(name + " changes no data");
-                };
-        return Stream.concat(
-                        Stream.of(
-                                "upgrade",
-                                "home",
-                                action,
-                                ContainerShell.HOME,
-                                "--release=" + step.to()),
-                        Stream.of("--address=" + address).filter(option -> way == Way.SINGLE))
-                .toList();
     }
 }

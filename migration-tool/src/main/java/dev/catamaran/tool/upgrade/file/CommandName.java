@@ -25,15 +25,15 @@ public enum CommandName {
     UNPACK_RECORDS(Target.NODE, Need.ALWAYS),
     PREPARE_NACOS1(Target.NODE, Need.ALWAYS),
     START_NACOS1(Target.NODE, Need.ALWAYS),
-    STOP_OLD(Target.NODE, Need.OPTIONAL),
-    PREPARE_NEW(Target.NODE, Need.OPTIONAL),
-    START_NEW(Target.NODE, Need.OPTIONAL),
-    STOP_NEW(Target.NODE, Need.OPTIONAL),
-    RETURN_DERBY(Target.NODE, Need.OPTIONAL),
-    START_OLD(Target.NODE, Need.OPTIONAL),
-    STOP_SAME(Target.NODE, Need.OPTIONAL),
-    START_SAME(Target.NODE, Need.OPTIONAL),
-    HAND_BACK(Target.FIRST_NODE, Need.OPTIONAL),
+    STOP_OLD(Target.NODE, Need.BUILT_IN),
+    PREPARE_NEW(Target.NODE, Need.BUILT_IN),
+    START_NEW(Target.NODE, Need.BUILT_IN),
+    STOP_NEW(Target.NODE, Need.BUILT_IN),
+    RETURN_DERBY(Target.NODE, Need.BUILT_IN),
+    START_OLD(Target.NODE, Need.BUILT_IN),
+    STOP_SAME(Target.NODE, Need.BUILT_IN),
+    START_SAME(Target.NODE, Need.BUILT_IN),
+    HAND_BACK(Target.FIRST_NODE, Need.BUILT_IN),
     BEFORE_NODE(Target.NODE, Need.OPTIONAL),
     AFTER_NODE(Target.NODE, Need.OPTIONAL);
 
@@ -47,7 +47,9 @@ public enum CommandName {
     enum Need {
         ALWAYS,
         WITH_COMPANION,
-        OPTIONAL
+        OPTIONAL,
+        /** An operator cannot write it. */
+        BUILT_IN
     }
 
     final Target target;
@@ -65,7 +67,7 @@ public enum CommandName {
 
     /** Whether it replaces Nacos with Nacos, which only built-in platforms can do. */
     public boolean isOfSwap() {
-        return compareTo(STOP_OLD) >= 0 && compareTo(HAND_BACK) <= 0;
+        return need == Need.BUILT_IN;
     }
 
     /** Its key in the file. */

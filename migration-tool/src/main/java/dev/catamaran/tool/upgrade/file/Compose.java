@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.file;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ public record Compose(
         String image,
         String nacos2Image,
         Map<String, String> services)
-        implements Deployment {
+        implements EngineDeployment {
 
     private static final List<String> KEYS =
             List.of("project", "files", "dir", "image", "nacos2-image");
@@ -75,33 +76,12 @@ public record Compose(
     }
 
     @Override
-    public boolean has(CommandName name, boolean withCompanion) {
-        return switch (name) {
-            case START_COMPANION, STOP_COMPANION -> withCompanion;
-            case CHECK_NODE,
-                    BACKUP_DATABASE,
-                    SCHEMA,
-                    PROVE_NACOS2,
-                    BACKUP_RUNNING,
-                    STOP_NACOS1,
-                    PREPARE_CATAMARAN,
-                    START_CATAMARAN,
-                    STOP_CATAMARAN,
-                    PREPARE_NACOS2,
-                    START_NACOS2,
-                    STOP_NACOS2,
-                    PACK_RECORDS,
-                    UNPACK_RECORDS,
-                    PREPARE_NACOS1,
-                    START_NACOS1 ->
-                    true;
-            // Nacos 2.x mounts the member's volume, so no data is handed over or back
-            default -> false;
-        };
-    }
-
-    @Override
     public List<String> programs() {
         return List.of("docker");
+    }
+
+    /** The service of a node or of the companion. */
+    public String service(String address) {
+        return services.getOrDefault(address, Member.parse(address).orElseThrow().host());
     }
 }

@@ -1,12 +1,13 @@
 package dev.catamaran.tool.upgrade.file;
 
 import java.util.List;
+import java.util.Set;
 
 /** The part of an upgrade file that describes a platform whose commands the driver supplies. */
-public sealed interface Deployment permits Hosts, Compose, Kubernetes {
+public sealed interface Deployment permits Hosts, EngineDeployment, Kubernetes {
 
-    /** Whether the platform has this command. */
-    boolean has(CommandName name, boolean withCompanion);
+    /** The commands for which the platform has nothing to do. */
+    Set<CommandName> idleCommands();
 
     /** The programs that the driver's machine needs. */
     List<String> programs();

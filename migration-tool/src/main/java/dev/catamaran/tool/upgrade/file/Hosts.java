@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.file;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The part of an upgrade file that describes the platform {@code hosts}. Paths on the driver's
@@ -72,12 +73,7 @@ public record Hosts(
     }
 
     @Override
-    public boolean has(CommandName name, boolean withCompanion) {
-        return switch (name) {
-            // the home is backed up before the stop, which keeps the gap short
-            case BACKUP_HOME -> false;
-            case START_COMPANION, STOP_COMPANION -> withCompanion;
-            default -> true;
-        };
+    public Set<CommandName> idleCommands() {
+        return Set.of(CommandName.HAND_BACK);
     }
 }

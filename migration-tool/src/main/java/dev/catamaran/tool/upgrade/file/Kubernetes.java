@@ -5,6 +5,7 @@ import static dev.catamaran.tool.upgrade.file.Compose.text;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The key {@code kubernetes} of an upgrade file.
@@ -86,12 +87,8 @@ public record Kubernetes(
     }
 
     @Override
-    public boolean has(CommandName name, boolean withCompanion) {
-        return switch (name) {
-            // the pod is prepared when its server stops, and its data stays where it is
-            case CHECK_NODE, BACKUP_HOME, PREPARE_RETURN -> false;
-            default -> true;
-        };
+    public Set<CommandName> idleCommands() {
+        return Set.of(CommandName.CHECK_NODE, CommandName.PREPARE_RETURN);
     }
 
     /** None in the driver's pod; the launcher looks for kubectl itself. */

@@ -93,21 +93,23 @@ public record UpgradeFile(
         return companion.isPresent() || way != Way.STAGED;
     }
 
+    /** Whether Catamaran members stand in between two releases. */
+    public boolean hasMembers() {
+        return way == Way.STAGED;
+    }
+
     /** Whether the platform has this command. */
     public boolean has(CommandName name) {
-        if (deployment.isPresent()
-                && (name == CommandName.STOP_SAME || name == CommandName.START_SAME)) {
-            return true;
+        if (name == CommandName.HAND_BACK && (hasMembers() || deployment.isEmpty())) {
+            return false;
         }
-        if (name.isOfSwap()) {
-            // only a StatefulSet is under the driver's control until the job ends
-            return way != Way.STAGED
-                    && (name != CommandName.HAND_BACK || deployment(Kubernetes.class).isPresent());
+        if (deployment.isEmpty() || name.isHook()) {
+            return commands.containsKey(name) || (name.isOfSwap() && !hasMembers());
         }
-        return deployment
-                .filter(known -> !name.isHook())
-                .map(known -> known.has(name, companion.isPresent()))
-                .orElseGet(() -> commands.containsKey(name));
+        // built-in platforms back up before the stop, which keeps the gap short
+        return name != CommandName.BACKUP_HOME
+                && !deployment.get().idleCommands().contains(name)
+                && (name.need != CommandName.Need.WITH_COMPANION || companion.isPresent());
     }
 
     /** The deployment, if it is of this kind. */

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.file;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import tools.jackson.databind.json.JsonMapper;
 
 /** How servers are replaced. {@code upgrade init} chooses it from what runs. */
@@ -28,25 +27,47 @@ public enum Way {
     }
 
     /**
-     * Turns the text of a new file, which is written for the staged way, into this way's.
+     * The keys of a new file that all platforms share.
      *
      * @param via the archives or images of the releases on the way
      */
-    public String adapt(String staged, List<String> via) {
-        if (this == STAGED) {
-            return staged;
+    public String settings(
+            String companion, String contextPath, List<String> via, boolean packetFilter) {
+        JsonMapper json = JsonMapper.shared();
+        String own =
+                switch (this) {
+                    case STAGED ->
+                            """
+                            # Serves configuration and logins while no Nacos server is left. The driver starts it.
+                            companion: %s
+                            soak: 10m          # in JRAFT, before FINALIZED
+                            """
+                                    .formatted(json.writeValueAsString(companion));
+                    case ROLLING ->
+                            """
+                            way: rolling
+                            # Releases to pass on the way. None is needed, and each costs a restart of every server.
+                            via: %s
+                            """
+                                    .formatted(json.writeValueAsString(via));
+                    case SINGLE -> "way: single\n";
+                };
+        if (packetFilter && this != SINGLE) {
+            own += "packet-filter: true  # keeps clients away from a server while it is replaced\n";
         }
-        String keys = "way: " + key() + "\n";
-        if (this == ROLLING) {
-            keys +=
-                    "# Releases to pass on the way. None is needed, and each costs a restart of"
-                            + " every server.\n"
-                            + "via: "
-                            + JsonMapper.shared().writeValueAsString(via)
-                            + "\n";
-        }
-        return (this == SINGLE ? staged.replaceFirst("(?m)^packet-filter: .*\n", "") : staged)
-                .replaceFirst("(?m)^#.*\ncompanion: .*\n", Matcher.quoteReplacement(keys))
-                .replaceFirst("(?m)^soak: .*\n", "");
+        return """
+        %s
+        context-path: %s
+        on-harm: undo      # or stop
+        settle: 30s        # after each replacement
+        timeouts:
+          command: 15m
+          start: 5m
+          gate: 5m
+        allow-missing:     # instances whose applications may end during one step
+          ephemeral: 10%%
+          persistent: 0%%
+        """
+                .formatted(own, contextPath.isEmpty() ? "/" : contextPath);
     }
 }

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.tool.companion.AuthSecretSeed;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Concurrently;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
@@ -41,7 +41,7 @@ record HostsCheck(
         Set<String> accepted,
         Consumer<String> log) {
 
-    CheckResult run(ClusterState cluster, int instances) throws InterruptedException {
+    CheckResult run(ClusterState cluster, int instances) throws IOException, InterruptedException {
         List<Finding> findings = new ArrayList<>();
         boolean staged = nodes.get(0).file().way() == Way.STAGED;
         Map<String, Path> hops = new LinkedHashMap<>();
@@ -60,7 +60,8 @@ record HostsCheck(
         String salt = UUID.randomUUID().toString();
         CheckResult databases = CheckResult.NOTHING;
         for (NodeResult result :
-                Concurrently.map(nodes, node -> check(node, cluster, releases, hops, salt))) {
+                Parallel.map(
+                        nodes, nodes.size(), node -> check(node, cluster, releases, hops, salt))) {
             findings.addAll(result.findings());
             databases = databases.and(result.database());
             result.settings()
@@ -167,7 +168,7 @@ record HostsCheck(
                     HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add);
                 }
                 if (!derby) {
-                    database = checkDatabase(node, facts);
+                    database = checkDatabase(node, facts, releases.get(releases.size() - 1));
                 }
             }
         } catch (IOException e) {
@@ -183,13 +184,14 @@ record HostsCheck(
     }
 
     /** One node at a time, since all try their rights in the same database. */
-    private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts)
+    private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts, String target)
             throws IOException, InterruptedException {
         // a Catamaran that is in use was not replaced, and may predate the option
         boolean inUse = facts.is("runs-catamaran") || facts.is("runs-catamaran-companion");
+        String to = "--to=" + NacosReleases.schemaVersion(NacosReleases.version(target));
         return SchemaAnswer.of(
                 node.host().address(),
-                inUse ? node.ask("schema-check") : node.ask("schema-check", "--digests"));
+                inUse ? node.ask("schema-check", to) : node.ask("schema-check", to, "--digests"));
     }
 
     static Finding unreachable(String address, String destination, Output output) {

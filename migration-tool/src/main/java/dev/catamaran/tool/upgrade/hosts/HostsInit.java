@@ -2,19 +2,16 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.file.InvalidFileException;
-import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,15 +32,9 @@ public record HostsInit(
     /** The newest Java that is looked for; the oldest that fits is taken. */
     private static final int NEWEST_JAVA = 40;
 
-    /**
-     * The file's text.
-     *
-     * @param earlier what the caller has found wrong already
-     * @throws StepFailedException with every reason why there is none
-     */
-    public String text(Way way, List<Member> members, String contextPath, List<Finding> earlier)
-            throws IOException, StepFailedException, InterruptedException {
-        List<Finding> findings = new ArrayList<>(earlier);
+    /** The file's text, which counts only if no finding is added. */
+    public String text(Way way, List<Member> members, String contextPath, List<Finding> findings)
+            throws InterruptedException {
         Optional<String> target = Nacos2Archive.release(nacos2Archive, way == Way.STAGED, findings);
         via.forEach(archive -> Nacos2Archive.release(archive, false, findings));
         StringBuilder nodes = new StringBuilder();
@@ -86,42 +77,17 @@ public record HostsInit(
             }
         }
         if (!findings.isEmpty()) {
-            throw StepFailedException.of("no file was written", findings);
+            return "";
         }
-        String text =
-                way.adapt(
-                                Ssh.resource("upgrade.yaml"),
-                                via.stream()
-                                        .map(
-                                                archive ->
-                                                        archive.toAbsolutePath()
-                                                                .normalize()
-                                                                .toString())
-                                        .toList())
-                        .replace("@LAYOUT@", layout)
-                        .replace("@COMPANION@", Example.companion(members))
-                        .replace("@CONTEXT@", contextPath.isEmpty() ? "/" : contextPath)
-                        .replace("@NODES@\n", nodes)
-                        .replace(
-                                "@LOCAL@",
-                                "nacos2: "
-                                        + quoted(nacos2Archive.toAbsolutePath().normalize())
-                                        + sshConfig
-                                                .map(
-                                                        file ->
-                                                                "\nssh-config: "
-                                                                        + quoted(
-                                                                                file.toAbsolutePath()
-                                                                                        .normalize()))
-                                                .orElse(""));
-        try {
-            UpgradeFileReader.parse("the new file", text);
-        } catch (InvalidFileException e) {
-            throw new StepFailedException(
-                    "what the hosts reported cannot be used (%s) Repair that, or %s"
-                            .formatted(e.getMessage(), Finding.OTHER_WAYS));
-        }
-        return text;
+        String local = "nacos2: " + quoted(absolute(nacos2Archive));
+        local += sshConfig.map(file -> "\nssh-config: " + quoted(absolute(file))).orElse("");
+        List<String> archives = via.stream().map(HostsInit::absolute).toList();
+        return Resources.text("hosts/upgrade.yaml").formatted(local, layout, nodes)
+                + way.settings(Example.companion(members), contextPath, archives, true);
+    }
+
+    private static String absolute(Path file) {
+        return file.toAbsolutePath().normalize().toString();
     }
 
     private Output discover(Member member, String destination) throws InterruptedException {

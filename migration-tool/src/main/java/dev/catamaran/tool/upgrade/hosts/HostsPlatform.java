@@ -2,85 +2,52 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.platform.DataChange;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The platform {@code hosts}: each command is an action of {@code node.sh}, run over ssh. */
-public final class HostsPlatform implements Platform {
-
-    /** The name by which {@code node.sh} knows the server that a command starts. */
-    private static final Map<CommandName, String> SERVERS =
-            Map.of(
-                    CommandName.START_CATAMARAN,
-                    "catamaran",
-                    CommandName.START_COMPANION,
-                    "catamaran-companion",
-                    CommandName.START_NACOS2,
-                    "nacos2",
-                    CommandName.START_SAME,
-                    "restarted");
+public final class HostsPlatform implements ServerControl {
 
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
 
     private final UpgradeFile file;
     private final Hosts hosts;
-    private final CommandProcess processes;
-    private final Credentials admin;
-    private final boolean trialComparesContent;
-    private final Consumer<String> log;
+    private final PlatformContext context;
 
-    /** The process id that a node has saved means nothing unless this run started the server. */
-    private final Map<String, String> started = new ConcurrentHashMap<>();
-
-    /**
-     * Connects to nobody yet.
-     *
-     * @param admin the login with which each Nacos 2.x is tried
-     */
-    public HostsPlatform(
-            UpgradeFile file,
-            CommandProcess processes,
-            Credentials admin,
-            boolean trialComparesContent,
-            Consumer<String> log) {
-        this.file = file;
+    public HostsPlatform(PlatformContext context) {
+        this.context = context;
+        this.file = context.file();
         this.hosts = file.hosts().orElseThrow();
-        this.processes = processes;
-        this.admin = admin;
-        this.trialComparesContent = trialComparesContent;
-        this.log = log;
     }
 
     private Ssh ssh() {
-        return new Ssh(hosts.sshConfig().map(processes.directory()::resolve));
+        return new Ssh(hosts.sshConfig().map(context.directory()::resolve));
     }
 
     private RemoteHost at(String address) {
@@ -92,89 +59,132 @@ public final class HostsPlatform implements Platform {
         return new PacketFilter(file, new HostNetworks(ssh(), hosts));
     }
 
-    @Override
-    public void run(CommandName name, String address)
+    /** Runs the action of {@code node.sh} that has the command's name. */
+    private void act(Request request, List<String> options, Input input)
             throws StepFailedException, InterruptedException {
-        run(name, address, Step.of(Step.Kind.PREFLIGHT));
+        List<String> action =
+                new ArrayList<>(List.of(request.command().key(), request.from(), request.to()));
+        action.addAll(options);
+        Ssh.Call call = at(request.address()).call(action);
+        Ssh.retry(
+                context.ticker(),
+                context.log(),
+                () ->
+                        context.programs()
+                                .run(
+                                        request.command(),
+                                        request.address(),
+                                        List.of(call.command()),
+                                        call.followedBy(input)));
+    }
+
+    private void act(Request request, String option)
+            throws StepFailedException, InterruptedException {
+        act(request, List.of(option), Input.NONE);
+    }
+
+    private Path archive() {
+        return context.directory().resolve(hosts.nacos2Archive());
     }
 
     @Override
-    public void run(CommandName name, String address, Step step)
+    public String target() throws IOException {
+        return Nacos2Archive.release(archive(), false, new ArrayList<>())
+                .orElseThrow(() -> new IOException(archive() + " cannot be read. Put it back"));
+    }
+
+    @Override
+    public Optional<ProcessSettings> savedSettings(String address) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void checkNode(Request request) throws StepFailedException, InterruptedException {
+        act(request, "");
+    }
+
+    @Override
+    public void dumpDatabase(Request request) throws StepFailedException, InterruptedException {
+        act(request, "");
+    }
+
+    @Override
+    public void applySchema(Request request, List<String> options)
             throws StepFailedException, InterruptedException {
-        // such a server would expire live instances while it starts, although the checks are paused
-        boolean ignoresPause =
-                file.way() != Way.SINGLE
-                        && MemberVersion.parse(step.from())
-                                .filter(NacosReleases::ignoresStoredSwitches)
-                                .isPresent();
-        String option;
-        if (name == CommandName.PROVE_NACOS2) {
-            option = trialComparesContent ? "" : "--no-compare";
-        } else {
-            option = ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : "";
-        }
-        Ssh.Call call = at(address).call(List.of(name.key(), step.from(), step.to(), option));
+        act(request, options, Input.NONE);
+    }
+
+    @Override
+    public void prove(Request request) throws StepFailedException, InterruptedException {
+        Credentials admin = context.trial().admin();
         // on standard input, because arguments and files would show the password
-        CommandProcess.Input login =
-                name == CommandName.PROVE_NACOS2 && !admin.isNone()
-                        ? out ->
-                                out.write(
-                                        (admin.user() + "\n" + admin.password() + "\n")
-                                                .getBytes(UTF_8))
-                        : CommandProcess.Input.NONE;
-        boolean takesRecords = name == CommandName.PREPARE_NEW && file.way() == Way.SINGLE;
-        Ssh.retry(
-                Ticker.SYSTEM,
-                log,
-                () ->
-                        processes.run(
-                                name,
-                                address,
-                                List.of(call.command()),
-                                call.followedBy(
-                                        takesRecords ? processes.carriedRecords() : login)));
-        String server = name == CommandName.START_NEW ? "nacos-" + step.to() : SERVERS.get(name);
-        if (server != null) {
-            started.put(name.key() + " " + address, server);
+        String login = admin.isNone() ? "" : admin.user() + "\n" + admin.password() + "\n";
+        act(
+                request,
+                List.of(context.trial().comparesContent() ? "" : "--no-compare"),
+                out -> out.write(login.getBytes(UTF_8)));
+    }
+
+    @Override
+    public void backUp(Request request, ServerRole server)
+            throws StepFailedException, InterruptedException {
+        act(request, "");
+    }
+
+    @Override
+    public void stop(Request request, ServerRole server)
+            throws StepFailedException, InterruptedException {
+        act(request, "");
+    }
+
+    @Override
+    public void changeData(
+            Request request, DataChange change, List<String> options, Optional<Path> input)
+            throws StepFailedException, InterruptedException {
+        // the start of the old release puts its files back
+        if (change != DataChange.PUT_BACK) {
+            act(request, List.of(""), Input.of(input));
         }
+    }
+
+    @Override
+    public void start(Request request, ServerRole server, String variable)
+            throws StepFailedException, InterruptedException {
+        act(request, variable);
     }
 
     @Override
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
-            throws InterruptedException {
-        Path archive = processes.directory().resolve(hosts.nacos2Archive());
+            throws IOException, InterruptedException {
+
         return new HostsCheck(
                         file.addresses().stream().map(this::at).toList(),
-                        archive,
-                        file.via().stream().map(processes.directory()::resolve).toList(),
-                        !admin.isNone(),
+                        archive(),
+                        file.via().stream().map(context.directory()::resolve).toList(),
+                        !context.trial().admin().isNone(),
                         accepted,
-                        log)
+                        context.log())
                 .run(cluster, instances);
     }
 
     @Override
-    public Optional<String> logIfEnded(CommandName start, String address)
-            throws InterruptedException {
-        String server = started.get(start.key() + " " + address);
-        if (server == null) {
+    public Optional<String> logIfEnded(Request request, ServerRole server)
+            throws IOException, InterruptedException {
+        String name =
+                switch (server) {
+                    case MEMBER -> "catamaran";
+                    case COMPANION -> "catamaran-companion";
+                    case NACOS2 -> "nacos2";
+                    case SAME -> "restarted";
+                    case NEW -> "nacos-" + request.to();
+                    case NACOS1, OLD -> "";
+                };
+        if (name.isEmpty()) {
             return Optional.empty();
         }
-        try {
-            Output output =
-                    at(address)
-                            .call(List.of("log-if-ended", server))
-                            .run(CommandProcess.Input.NONE, QUESTION_LIMIT);
-            List<String> lines =
-                    output.out().lines().dropWhile(line -> !line.equals("ended")).toList();
-            return lines.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            CommandProcess.quoted(
-                                    String.join("\n", lines.subList(1, lines.size()))));
-        } catch (IOException unknown) {
-            return Optional.empty();
-        }
+        Ssh.Call call = at(request.address()).call(List.of("log-if-ended", name));
+        String[] parts = call.run(Input.NONE, QUESTION_LIMIT).out().split("(?m)^ended$", 2);
+        return Stream.of(parts).skip(1).findFirst().map(CommandProcess::quoted);
     }
 
     @Override
@@ -203,10 +213,7 @@ public final class HostsPlatform implements Platform {
     @Override
     public Optional<String> targetRelease() {
         return hosts.inPlace()
-                ? Nacos2Archive.release(
-                        processes.directory().resolve(hosts.nacos2Archive()),
-                        false,
-                        new ArrayList<>())
+                ? Nacos2Archive.release(archive(), false, new ArrayList<>())
                 : Optional.empty();
     }
 
@@ -225,7 +232,7 @@ public final class HostsPlatform implements Platform {
                             .formatted(each(Hosts.Host::home), each(Hosts.Host::dir)));
             return left;
         }
-        if (file.way() != Way.STAGED) {
+        if (!file.hasMembers()) {
             left.add(
                     "The target is unpacked in %s, for the Java in %s. The old release stays in %s, with its data as of its stop."
                             .formatted(

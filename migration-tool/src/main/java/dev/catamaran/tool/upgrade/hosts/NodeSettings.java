@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param digests keyed hashes of what must be equal on all nodes
  */
-record NodeSettings(
+public record NodeSettings(
         boolean logins,
         List<Setting> settings,
         List<NodeSettings.Problem> findings,
@@ -40,7 +40,7 @@ record NodeSettings(
         }
     }
 
-    static CheckResult judge(
+    public static CheckResult judge(
             Map<String, NodeSettings> nodes,
             boolean hasLogin,
             boolean toNacos3,

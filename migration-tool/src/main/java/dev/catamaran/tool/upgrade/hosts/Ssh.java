@@ -1,14 +1,13 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Runs the actions of {@code node.sh} on a host. The script and its variables travel on standard
@@ -68,10 +66,7 @@ record Ssh(Optional<Path> config) {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(variables)
                 .forEach((name, value) -> text.append(name + "=" + Bash.quoted(value) + "\n"));
-        text.append(
-                action.stream()
-                        .map(Bash::quoted)
-                        .collect(Collectors.joining(" ", "set -- ", "\n")));
+        text.append("set -- " + Bash.line(action) + "\n");
         byte[] script = (text + scripts()).getBytes(UTF_8);
         // dd reads no byte beyond the script
         return new Call(
@@ -107,9 +102,9 @@ record Ssh(Optional<Path> config) {
 
     /** The functions of all actions, and the call of the one that the arguments name. */
     static String scripts() {
-        return resource("node.sh")
-                + resource("in-place.sh")
-                + resource("cleanup.sh")
+        return Resources.text("hosts/node.sh")
+                + Resources.text("hosts/in-place.sh")
+                + Resources.text("hosts/cleanup.sh")
                 + "main \"$@\"\n";
     }
 
@@ -127,13 +122,5 @@ record Ssh(Optional<Path> config) {
         command.addAll(SshMultiplexing.options(config + " " + destination));
         command.addAll(List.of("--", destination, remote));
         return command;
-    }
-
-    static String resource(String name) {
-        try (InputStream in = requireNonNull(Ssh.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new IllegalStateException("the tool's jar cannot be read", e);
-        }
     }
 }

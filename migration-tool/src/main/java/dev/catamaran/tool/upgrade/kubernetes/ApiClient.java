@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
  * Calls the API server from the driver's pod, as its service account. The image has no kubectl,
  * whose version would have to fit the cluster's.
  */
-final class ApiClient implements ObjectReader {
+class ApiClient implements ObjectReader {
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
     private static final Timeout LIMIT = Timeout.ofSeconds(15);
@@ -49,15 +49,17 @@ final class ApiClient implements ObjectReader {
                     .withMaxAttempts(6)
                     .build();
 
-    private record Response(String request, int statusCode, String body) {}
+    record Response(String request, int statusCode, String body) {}
 
     private final CloseableHttpClient http;
     private final Supplier<WebSocket.Builder> webSockets;
     private final URI server;
     private final Path token;
     private final String namespace;
+    private final Duration execLimit;
 
-    ApiClient(SSLContext tls, URI server, Path token, String namespace) {
+    ApiClient(SSLContext tls, URI server, Path token, String namespace, Duration execLimit) {
+        this.execLimit = execLimit;
         HttpClientFactory factory = new HttpClientFactory(LIMIT, LIMIT);
         this.http = factory.http1(tls).disableRedirectHandling().build();
         this.webSockets = factory.webSockets(tls);
@@ -66,7 +68,7 @@ final class ApiClient implements ObjectReader {
         this.namespace = namespace;
     }
 
-    static ApiClient inPod(String namespace) throws IOException {
+    static ApiClient inPod(String namespace, Duration execLimit) throws IOException {
         try (InputStream in = Files.newInputStream(ACCOUNT.resolve("ca.crt"))) {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
@@ -87,7 +89,8 @@ final class ApiClient implements ObjectReader {
                                             host.contains(":") ? "[" + host + "]" : host,
                                             System.getenv("KUBERNETES_SERVICE_PORT"))),
                     ACCOUNT.resolve("token"),
-                    namespace);
+                    namespace,
+                    execLimit);
         } catch (GeneralSecurityException e) {
             throw new IOException("the cluster's certificate cannot be used: " + e.getMessage(), e);
         }
@@ -168,14 +171,14 @@ final class ApiClient implements ObjectReader {
                                 + Kind.POD.path(namespace, pod)
                                 + query);
         try {
-            new ExecSession(out)
+            new ExecSession(out, execLimit)
                     .run(webSockets.get().header("Authorization", authorization()), uri, input);
         } catch (IOException e) {
             throw new IOException("in %s/%s: %s".formatted(pod, container, e.getMessage()), e);
         }
     }
 
-    private Response send(String method, String path, String type, String body)
+    Response send(String method, String path, String type, String body)
             throws IOException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,8 @@ record DriverJob(PodTemplates templates) {
      * @param run tells this launch from earlier ones on the same claim
      */
     JsonNode job(List<String> arguments, String run, String timeZone) {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", Json.resource("job.sh"), "job"));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", Resources.text("kubernetes/job.sh"), "job"));
         command.addAll(arguments);
         ObjectNode template = templates.helperPod(name());
         template.withObject("/spec")

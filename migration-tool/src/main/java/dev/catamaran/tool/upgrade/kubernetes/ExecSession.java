@@ -13,6 +13,7 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,15 +31,16 @@ final class ExecSession implements WebSocket.Listener {
     private static final int STDERR = 2;
     private static final int BETWEEN_MESSAGES = -1;
     private static final int CHUNK_BYTES = 16 << 10;
-    private static final long LIMIT_MINUTES = 15;
 
     private final OutputStream out;
+    private final Duration limit;
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final ByteArrayOutputStream status = new ByteArrayOutputStream();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private int stream = BETWEEN_MESSAGES;
 
-    ExecSession(OutputStream out) {
+    ExecSession(OutputStream out, Duration limit) {
+        this.limit = limit;
         this.out = out;
     }
 
@@ -52,7 +54,7 @@ final class ExecSession implements WebSocket.Listener {
                 if (input.isPresent()) {
                     send(socket, input.get());
                 }
-                closed.get(LIMIT_MINUTES, TimeUnit.MINUTES);
+                closed.get(limit.toSeconds(), TimeUnit.SECONDS);
             } finally {
                 socket.abort();
             }
@@ -66,7 +68,7 @@ final class ExecSession implements WebSocket.Listener {
                         e);
             }
         } catch (TimeoutException e) {
-            throw new IOException("a command did not end within " + LIMIT_MINUTES + " min", e);
+            throw new IOException("a command did not end within timeouts.command", e);
         }
         JsonNode result = Json.parse(status.toString(UTF_8));
         if (!Json.text(result, "/status").equals("Success")) {
@@ -85,7 +87,7 @@ final class ExecSession implements WebSocket.Listener {
         try (InputStream in = Files.newInputStream(file)) {
             for (int n; !closed.isDone() && (n = in.read(message, 1, CHUNK_BYTES)) > 0; ) {
                 socket.sendBinary(ByteBuffer.wrap(message, 0, 1 + n), true)
-                        .get(LIMIT_MINUTES, TimeUnit.MINUTES);
+                        .get(limit.toSeconds(), TimeUnit.SECONDS);
             }
         }
     }

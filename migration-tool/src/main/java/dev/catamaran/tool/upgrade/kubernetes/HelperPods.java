@@ -1,12 +1,11 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-import dev.catamaran.tool.upgrade.node.TrialStart;
+import dev.catamaran.tool.upgrade.platform.TrialClient;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +65,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     /** Starts Nacos 2.x apart from the cluster, until it has served a login and a config. */
-    void prove(ContainerSettings settings, Member node, Credentials admin, boolean comparesContent)
+    void prove(ContainerSettings settings, Member node, TrialClient client)
             throws IOException, InterruptedException {
         String name = templates.names().trial();
         String container = templates.workload().container();
@@ -87,9 +86,9 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
                         if (new Pod(api.get(Kind.POD, name)).isTerminated(container)) {
                             throw new IOException("it did not start");
                         }
-                        return TrialStart.isReady(address) ? "" : "it does not answer";
+                        return client.isReady(address) ? "" : "it does not answer";
                     });
-            settings.exerciseTrial(address, node, admin, comparesContent);
+            client.exercise(address, node, settings.report());
         } catch (IOException e) {
             throw new IOException(
                     "Nacos 2.x with this node's settings: %s. Its log:\n%s"

@@ -1,11 +1,8 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -84,15 +81,6 @@ final class Json {
                                         key,
                                         Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
         return secret;
-    }
-
-    /** A text file of this package. */
-    static String resource(String name) {
-        try (InputStream in = requireNonNull(Json.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** A container's command or variable, in which Kubernetes must expand nothing. */

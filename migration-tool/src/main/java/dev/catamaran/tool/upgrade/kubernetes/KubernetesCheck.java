@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ final class KubernetesCheck {
 
     private final ApiClient api;
     private final Workspace workspace;
+    private final PlatformContext context;
     private final UpgradeFile file;
     private final Kubernetes target;
     private final Consumer<String> log;
@@ -42,12 +44,13 @@ final class KubernetesCheck {
     private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
     private final Set<String> machines = new TreeSet<>();
 
-    KubernetesCheck(ApiClient api, Workspace workspace, UpgradeFile file, Consumer<String> log) {
+    KubernetesCheck(ApiClient api, Workspace workspace, PlatformContext context) {
         this.api = api;
         this.workspace = workspace;
-        this.file = file;
+        this.context = context;
+        this.file = context.file();
         this.target = file.deployment(Kubernetes.class).orElseThrow();
-        this.log = log;
+        this.log = context.log();
     }
 
     /** Checks everything. */
@@ -59,8 +62,8 @@ final class KubernetesCheck {
             return CheckResult.of(findings);
         }
         PodTemplates templates = new PodTemplates(workload, target, file.addresses());
-        Waiter waiter = new Waiter(api, file.times().start());
-        boolean staged = file.way() == Way.STAGED;
+        Waiter waiter = new Waiter(api, file.times().start(), context.ticker());
+        boolean staged = file.hasMembers();
         if (staged) {
             companion(templates);
         }
@@ -82,10 +85,7 @@ final class KubernetesCheck {
                             + " pods are deleted together.");
         }
         // a faulty reading must not replace the one that the members were started from
-        boolean sound =
-                !settings.isEmpty()
-                        && settings.values().stream()
-                                .allMatch(one -> one.report().findings().isEmpty());
+        boolean sound = ContainerSettings.areSound(settings.values());
         if (sound) {
             changes(new StatefulSetControl(api, waiter, templates));
         }
@@ -112,13 +112,15 @@ final class KubernetesCheck {
             String version = releases.schemaVersion();
             workspace.save(releases);
             workspace.saveStatefulSet(workload.statefulSet());
-            workspace.saveNacos2Version(version);
+
             Optional<String> seed =
-                    workspace.secretSeed(cluster.awaitsFirstNacos3(releases.target()));
+                    workspace.saved().secretSeed(cluster.awaitsFirstNacos3(releases.target()));
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
-                workspace.save(
-                        Kubernetes.pod(node.getKey()),
-                        node.getValue().forRelease(releases.target(), seed));
+                workspace
+                        .saved()
+                        .save(
+                                Kubernetes.pod(node.getKey()),
+                                node.getValue().forRelease(releases.target(), seed));
             }
             if (!judged.embedded()) {
                 judged = judged.and(database(old.get(0), version));
@@ -148,7 +150,7 @@ final class KubernetesCheck {
         ObjectNode live = (ObjectNode) api.get(Kind.STATEFUL_SET, target.statefulSet());
         // without the budget, the template is what an earlier upgrade has left
         boolean begun =
-                file.way() == Way.STAGED
+                file.hasMembers()
                         || api.find(
                                         Kind.DISRUPTION_BUDGET,
                                         new ObjectNames(target.statefulSet()).upgrade())
@@ -214,11 +216,7 @@ final class KubernetesCheck {
                             Member.parse(address).orElseThrow(),
                             salt));
         } catch (IOException e) {
-            add(
-                    address,
-                    "unreadable-settings",
-                    String.valueOf(e.getMessage()),
-                    "repair that, or " + Finding.OTHER_WAYS);
+            findings.add(ContainerSettings.unreadable(address, e));
         }
     }
 
@@ -259,7 +257,7 @@ final class KubernetesCheck {
         }
         try {
             set.tryTemplate(
-                    (file.way() == Way.STAGED
+                    (file.hasMembers()
                                     ? templates.transitional(Map.of("any", first), "any")
                                     : templates.idle())
                             .template());
@@ -289,18 +287,14 @@ final class KubernetesCheck {
             throws IOException, InterruptedException {
         List<String> command =
                 schemaVerb(workspace, address, "check", "--to", version, "--json", "--digests");
-        return SchemaAnswer.of(
-                address,
-                CommandProcess.capture(
-                        new ProcessBuilder(command),
-                        CommandProcess.Input.NONE,
-                        file.times().command()));
+        return SchemaAnswer.of(address, context.programs().ask(command, CommandProcess.Input.NONE));
     }
 
     /** A verb of {@code schema} that runs in the driver's pod, with a node's saved settings. */
     static List<String> schemaVerb(
             Workspace workspace, String address, String verb, String... options) {
-        String settings = "CATAMARAN_SETTINGS=" + workspace.processFile(Kubernetes.pod(address));
+        String settings =
+                "CATAMARAN_SETTINGS=" + workspace.saved().processFile(Kubernetes.pod(address));
         return Stream.concat(
                         Stream.of("env", settings, "catamaran", "schema", verb, "--home", HOME),
                         Stream.of(options))

@@ -4,15 +4,12 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.NewFile;
-import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,31 +25,18 @@ public record KubernetesInit(
         implements NewFile.Source {
 
     @Override
-    public NewFile read(List<Finding> earlier) throws StepFailedException, InterruptedException {
-        List<Finding> findings = new ArrayList<>(earlier);
-        try {
-            Optional<NewFile> written = read(Kubectl.current(namespace), findings);
-            if (findings.isEmpty()) {
-                return written.orElseThrow();
-            }
-        } catch (IOException e) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "kubernetes",
-                            String.valueOf(e.getMessage()),
-                            "make kubectl get statefulset %s work, and name its namespace with --namespace"
-                                    .formatted(statefulSet)));
-        } catch (InvalidFileException e) {
-            findings.add(
-                    new Finding(
-                            "", "unsupported", String.valueOf(e.getMessage()), Finding.OTHER_WAYS));
-        }
-        throw StepFailedException.of("no file was written", findings);
+    public Finding unreadable(IOException failure) {
+        return new Finding(
+                "",
+                "kubernetes",
+                String.valueOf(failure.getMessage()),
+                "make kubectl get statefulset %s work, and name its namespace with --namespace"
+                        .formatted(statefulSet));
     }
 
-    private Optional<NewFile> read(Kubectl kubectl, List<Finding> findings)
-            throws IOException, InterruptedException, InvalidFileException {
+    @Override
+    public String text(List<Finding> findings) throws IOException, InterruptedException {
+        Kubectl kubectl = Kubectl.current(namespace);
         if (kubectl.find(Kind.STATEFUL_SET, statefulSet).isEmpty()
                 && kubectl.find(Kind.DEPLOYMENT, statefulSet).isPresent()) {
             findings.add(
@@ -62,7 +46,7 @@ public record KubernetesInit(
                             statefulSet
                                     + " is a Deployment, and the driver manages only StatefulSets",
                             Finding.OTHER_WAYS));
-            return Optional.empty();
+            return "";
         }
         JsonNode set = kubectl.get(Kind.STATEFUL_SET, statefulSet);
         if (kubectl.find(Kind.DISRUPTION_BUDGET, new ObjectNames(statefulSet).upgrade())
@@ -73,7 +57,7 @@ public record KubernetesInit(
                             "begun",
                             "the driver has changed this StatefulSet already",
                             "go on with the upgrade file that it began with"));
-            return Optional.empty();
+            return "";
         }
         Workload workload = new Workload(set, nacosContainer(set));
         Kubernetes target =
@@ -90,7 +74,7 @@ public record KubernetesInit(
         findings.addAll(
                 WorkloadFindings.of(workload, target, kubectl, WorkloadFindings.ACCEPTABLE));
         if (findings.stream().anyMatch(finding -> finding.check().equals("no-cluster"))) {
-            return Optional.empty();
+            return "";
         }
         String port = workload.variable("NACOS_APPLICATION_PORT");
         List<String> nodes =
@@ -115,11 +99,11 @@ public record KubernetesInit(
         Way way = Way.of(nodes.size(), part.strip().replace("lib/nacos-core-", ""));
         Finding.ofVia(way, via).ifPresent(findings::add);
         if (!findings.isEmpty()) {
-            return Optional.empty();
+            return "";
         }
         String contextPath = workload.variable("SERVER_SERVLET_CONTEXTPATH");
         String text =
-                Json.resource("upgrade.yaml")
+                Resources.text("kubernetes/upgrade.yaml")
                         .formatted(
                                 Json.of(kubectl.context()),
                                 Json.of(kubectl.namespace()),
@@ -129,13 +113,14 @@ public record KubernetesInit(
                                 Json.of(nacos2Image),
                                 nodes.stream()
                                         .map(node -> "  - {address: " + Json.of(node) + "}\n")
-                                        .collect(Collectors.joining()),
-                                new ObjectNames(statefulSet).companion(),
-                                new PodTemplates(workload, target, nodes).port(),
-                                Json.of(contextPath.isEmpty() ? "/nacos" : contextPath));
-        text = way.adapt(text, via);
-        UpgradeFileReader.parse("the new file", text);
-        return Optional.of(new NewFile(text, nodes));
+                                        .collect(Collectors.joining()));
+        PodTemplates templates = new PodTemplates(workload, target, nodes);
+        return text
+                + way.settings(
+                        templates.companionAddress(),
+                        contextPath.isEmpty() ? "/nacos" : contextPath,
+                        via,
+                        false);
     }
 
     private String inFirstPod(Kubectl kubectl, Workload workload, String script)

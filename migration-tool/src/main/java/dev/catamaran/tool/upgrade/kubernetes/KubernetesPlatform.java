@@ -2,23 +2,25 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
-import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Finding;
-import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.platform.DataChange;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -31,26 +33,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The platform {@code kubernetes}, inside the driver's pod. Every command can be repeated. */
-public final class KubernetesPlatform implements Platform {
+public final class KubernetesPlatform implements ServerControl {
 
     /** The folders of the jobs, on the driver's claim. */
     public static final Path JOBS = Path.of(Workspace.MOUNTED, Workspace.JOBS);
 
     private final UpgradeFile file;
     private final Kubernetes target;
-    private final Workspace workspace = new Workspace(Path.of(Workspace.MOUNTED));
-    private final CommandProcess processes;
-    private final Credentials admin;
-    private final boolean trialComparesContent;
+    private final Workspace workspace;
+    private final PlatformContext context;
     private final Consumer<String> log;
-
-    /** A server's end means nothing unless this run started it. */
-    private final Set<String> started = ConcurrentHashMap.newKeySet();
 
     private boolean proved;
     private @Nullable ApiClient client;
@@ -71,24 +67,19 @@ public final class KubernetesPlatform implements Platform {
         }
     }
 
-    /**
-     * Calls nothing yet.
-     *
-     * @param admin the login with which Nacos 2.x is tried
-     */
-    public KubernetesPlatform(
-            UpgradeFile file,
-            CommandProcess processes,
-            Credentials admin,
-            boolean trialComparesContent,
-            Consumer<String> log) {
-        this.file = file;
+    /** Calls nothing yet. */
+    public KubernetesPlatform(PlatformContext context) {
+        this(context, new Workspace(Path.of(Workspace.MOUNTED)), null);
+    }
+
+    KubernetesPlatform(PlatformContext context, Workspace workspace, @Nullable ApiClient client) {
+        this.context = context;
+        this.workspace = workspace;
+        this.client = client;
+        this.file = context.file();
+        this.log = context.log();
         this.target = file.deployment(Kubernetes.class).orElseThrow();
-        this.processes = processes;
-        this.admin = admin;
-        this.trialComparesContent = trialComparesContent;
-        this.log = log;
-        if (file.way() == Way.SINGLE) {
+        if (file.nodes().size() == 1) {
             // a single server often has no Service that names its pod
             HostNames.askFirst(this::podAddress);
         }
@@ -117,7 +108,7 @@ public final class KubernetesPlatform implements Platform {
 
     private synchronized ApiClient api() throws IOException {
         if (client == null) {
-            client = ApiClient.inPod(target.namespace());
+            client = ApiClient.inPod(target.namespace(), file.times().command());
         }
         return client;
     }
@@ -127,9 +118,12 @@ public final class KubernetesPlatform implements Platform {
         return new ServiceEndpoints(this::api, target, file.addresses());
     }
 
+    private Waiter waiter() throws IOException {
+        return new Waiter(api(), file.times().start(), context.ticker());
+    }
+
     private PodRestart restart() throws IOException {
-        return new PodRestart(
-                api(), new Waiter(api(), file.times().start()), target, file.addresses());
+        return new PodRestart(api(), waiter(), target, file.addresses());
     }
 
     private PodSwap swap(Parts with) throws IOException, InterruptedException {
@@ -153,18 +147,20 @@ public final class KubernetesPlatform implements Platform {
     private synchronized Parts parts() throws IOException {
         if (parts == null) {
             ApiClient api = api();
-            Waiter waiter = new Waiter(api, file.times().start());
+            Waiter waiter = waiter();
             Workload workload = new Workload(workspace.statefulSet(), target.container());
             PodTemplates templates = new PodTemplates(workload, target, file.addresses());
             Map<String, ContainerSettings> settings = new TreeMap<>();
             for (String address : file.addresses()) {
-                settings.put(Kubernetes.pod(address), workspace.settings(Kubernetes.pod(address)));
+                settings.put(
+                        Kubernetes.pod(address),
+                        workspace.saved().settings(Kubernetes.pod(address)));
             }
             ContainerSettings first = settings.values().iterator().next();
             StatefulSetControl set = new StatefulSetControl(api, waiter, templates);
             PodData data = new PodData(api, workspace, workload);
             PodTemplates.WithSecret nacos2 = templates.nacos2(first);
-            String companion = templates.names().companion() + ":" + templates.port();
+            String companion = templates.companionAddress();
             parts =
                     new Parts(
                             set,
@@ -184,160 +180,144 @@ public final class KubernetesPlatform implements Platform {
 
     @Override
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
-            throws InterruptedException {
-        try {
-            return new KubernetesCheck(api(), workspace, file, log)
-                    .run(cluster, !admin.isNone(), accepted);
-        } catch (IOException e) {
-            return CheckResult.of(
-                    List.of(
-                            new Finding(
-                                    "",
-                                    "kubernetes",
-                                    String.valueOf(e.getMessage()),
-                                    "repair that, or run catamaran upgrade init again")));
-        }
-    }
-
-    @Override
-    public void run(CommandName name, String address)
-            throws StepFailedException, InterruptedException {
-        run(name, address, Step.of(Step.Kind.PREFLIGHT));
-    }
-
-    @Override
-    public void run(CommandName name, String address, Step step)
-            throws StepFailedException, InterruptedException {
-        try {
-            switch (name) {
-                case STOP_OLD, PREPARE_NEW, START_NEW, STOP_NEW, RETURN_DERBY, START_OLD ->
-                        swap(parts()).run(name, address, step, file.way(), processes.carriedFile());
-                case STOP_SAME -> restart().stop(Kubernetes.pod(address));
-                case START_SAME -> restart().awaitStart(Kubernetes.pod(address));
-                case HAND_BACK -> handBack(parts(), swap(parts()));
-                case START_COMPANION -> parts().helpers().startCompanion(parts().settings());
-                case STOP_COMPANION -> finish(parts());
-                default -> run(parts(), name, address, Kubernetes.pod(address));
-            }
-            started.add(name.key() + " " + address);
-        } catch (IOException e) {
-            throw new StepFailedException(
-                    "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
-        }
-    }
-
-    private void run(Parts with, CommandName name, String address, String pod)
-            throws IOException, StepFailedException, InterruptedException {
-        PodControl pods = with.pods();
-        switch (name) {
-            case BACKUP_DATABASE ->
-                    schema(
-                            name,
-                            address,
-                            "dump",
-                            "--out",
-                            workspace.backup("database", ".sql").toString());
-            case SCHEMA ->
-                    schema(
-                            name,
-                            address,
-                            "apply",
-                            "--to",
-                            workspace.nacos2Version(),
-                            "--sync-copies");
-            case PROVE_NACOS2 -> {
-                // the check has made sure that all pods have the same settings
-                if (!proved) {
-                    with.helpers()
-                            .prove(
-                                    with.settings(),
-                                    Member.parse(address).orElseThrow(),
-                                    admin,
-                                    trialComparesContent);
-                    proved = true;
-                }
-            }
-            case BACKUP_RUNNING -> {
-                if (file.way() == Way.STAGED) {
-                    pods.prepareStop(pod);
-                } else {
-                    with.data().backUp(pod);
-                }
-            }
-            case STOP_NACOS1, STOP_NACOS2 -> pods.stop(pod, true);
-            case STOP_CATAMARAN -> pods.stopMember(pod);
-            case PREPARE_CATAMARAN -> {
-                // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
-                if (with.settings().process().version().startsWith("1.3.")) {
-                    changeHome(with, pod, "for-catamaran", Optional.empty());
-                }
-            }
-            case START_CATAMARAN -> pods.start(pod, ChosenServer.CATAMARAN);
-            case START_NACOS1 -> pods.start(pod, ChosenServer.NACOS1);
-            case PREPARE_NACOS2 -> {
-                // without a claim Nacos 2.x starts empty
-                if (with.workload().keepsData()
-                        && with.set()
-                                .waiter()
-                                .forPod(pod, one -> !one.isDeleted())
-                                .isTransitional()) {
-                    changeHome(with, pod, "rebuild-logs", Optional.empty());
-                }
-            }
-            case START_NACOS2 -> pods.startNacos2(pod);
-            case PACK_RECORDS -> {
-                pods.stopped(pod, false);
-                with.data().save(pod, PodTemplates.MEMBER, onHome("pack"), packedRecords());
-            }
-            case UNPACK_RECORDS -> changeHome(with, pod, "unpack", Optional.of(packedRecords()));
-            case PREPARE_NACOS1 -> changeHome(with, pod, "for-nacos1", Optional.empty());
-            default -> throw new IllegalArgumentException(name + " is no command of Kubernetes");
-        }
-    }
-
-    private void schema(CommandName name, String address, String verb, String... options)
-            throws StepFailedException, InterruptedException {
-        processes.run(
-                name,
-                address,
-                List.of(KubernetesCheck.schemaVerb(workspace, address, verb, options)),
-                CommandProcess.Input.NONE);
-    }
-
-    private Path packedRecords() {
-        return processes.folder().resolve("leader-records");
-    }
-
-    private static String onHome(String action) {
-        return "catamaran upgrade home %s %s".formatted(action, HOME);
-    }
-
-    private static void changeHome(Parts with, String pod, String action, Optional<Path> input)
             throws IOException, InterruptedException {
+        return new KubernetesCheck(api(), workspace, context)
+                .run(cluster, !context.trial().admin().isNone(), accepted);
+    }
+
+    private static String pod(Request request) {
+        return Kubernetes.pod(request.address());
+    }
+
+    @Override
+    public String target() throws IOException, InterruptedException {
+        return swap(parts()).images().target();
+    }
+
+    @Override
+    public Optional<ProcessSettings> savedSettings(String address) throws IOException {
+        return Optional.of(parts().settings().process());
+    }
+
+    @Override
+    public Set<String> databaseDigests() throws IOException, InterruptedException {
+        List<String> command =
+                KubernetesCheck.schemaVerb(
+                        workspace, file.addresses().get(0), "check", "--json", "--digests");
+        return SchemaAnswer.digests(context.programs().ask(command, CommandProcess.Input.NONE));
+    }
+
+    @Override
+    public void dumpDatabase(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        schema(request, "dump", "--out=" + workspace.backup("database", ".sql"));
+    }
+
+    @Override
+    public void applySchema(Request request, List<String> options)
+            throws StepFailedException, InterruptedException {
+        schema(request, "apply", options.toArray(String[]::new));
+    }
+
+    private void schema(Request request, String verb, String... options)
+            throws StepFailedException, InterruptedException {
+        String address = request.address();
+        List<String> command = KubernetesCheck.schemaVerb(workspace, address, verb, options);
+        context.programs()
+                .run(request.command(), address, List.of(command), CommandProcess.Input.NONE);
+    }
+
+    @Override
+    public void prove(Request request) throws IOException, InterruptedException {
+        // the check has made sure that all pods have the same settings
+        if (!proved) {
+            Member node = Member.parse(request.address()).orElseThrow();
+            parts().helpers().prove(parts().settings(), node, context.trial());
+            proved = true;
+        }
+    }
+
+    @Override
+    public void backUp(Request request, ServerRole server)
+            throws IOException, InterruptedException {
+        if (server == ServerRole.NACOS1) {
+            parts().pods().prepareStop(pod(request));
+        } else {
+            parts().data().backUp(pod(request));
+        }
+    }
+
+    @Override
+    public void stop(Request request, ServerRole server) throws IOException, InterruptedException {
+        switch (server) {
+            case NACOS1, NACOS2 -> parts().pods().stop(pod(request), true);
+            case MEMBER -> parts().pods().stopMember(pod(request));
+            case OLD, NEW -> swap(parts()).stop(request, server);
+            case SAME -> restart().stop(pod(request));
+            case COMPANION -> parts().helpers().stopCompanion();
+        }
+    }
+
+    @Override
+    public void start(Request request, ServerRole server, String variable)
+            throws IOException, InterruptedException {
+        switch (server) {
+            case NACOS1 -> parts().pods().start(pod(request), ChosenServer.NACOS1);
+            case MEMBER -> parts().pods().start(pod(request), ChosenServer.CATAMARAN);
+            case NACOS2 -> parts().pods().startNacos2(pod(request));
+            case OLD, NEW -> swap(parts()).start(request, server);
+            case SAME -> restart().awaitStart(pod(request));
+            case COMPANION -> parts().helpers().startCompanion(parts().settings());
+        }
+    }
+
+    @Override
+    public void changeData(
+            Request request, DataChange change, List<String> options, Optional<Path> input)
+            throws IOException, InterruptedException {
+        Parts with = parts();
+        String pod = pod(request);
+        // these may hold flags of the server's Java 8
+        String script =
+                "unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS && catamaran "
+                        + Bash.line(change.verb(HOME, options));
+        if (!file.hasMembers()) {
+            swap(with).onClaim(pod, script, input);
+            return;
+        }
+        // without a claim Nacos 2.x starts empty, and a deleted pod may be Nacos 2.x already
+        if (change == DataChange.REBUILD_LOGS
+                && !(with.workload().keepsData()
+                        && waiter().forPod(pod, one -> !one.isDeleted()).isTransitional())) {
+            return;
+        }
         with.pods().stopped(pod, false);
-        with.set()
-                .api()
-                .exec(
-                        pod,
-                        PodTemplates.MEMBER,
-                        onHome(action),
-                        input,
-                        OutputStream.nullOutputStream());
+        Path packed = context.job().resolve("leader-records");
+        if (change == DataChange.PACK) {
+            with.data().save(pod, PodTemplates.MEMBER, script, packed);
+            return;
+        }
+        Optional<Path> records = Optional.of(packed).filter(any -> change == DataChange.UNPACK);
+        api().exec(pod, PodTemplates.MEMBER, script, records, OutputStream.nullOutputStream());
         with.data().saveStopped(pod);
     }
 
-    /** The last command of a staged upgrade and of its rollback. */
-    private void finish(Parts with) throws IOException, InterruptedException {
+    @Override
+    public void finish(Request request) throws IOException, InterruptedException {
+        Parts with = parts();
+        if (!file.hasMembers()) {
+            handBack(with, swap(with));
+            return;
+        }
         boolean upgraded = with.pods().all().stream().anyMatch(Pod::isNacos2);
         release(
                 with,
                 Optional.of(with.nacos2()).filter(template -> upgraded),
                 with.set().templates().names().nacos2(),
                 target.nacos2Image());
-        with.helpers().stopCompanion();
     }
 
-    /** The same for the other ways, whose rollback may end at a release on the way. */
+    /** Without members, a rollback may end at a release on the way. */
     private void handBack(Parts with, PodSwap swaps) throws IOException, InterruptedException {
         Pod pod = with.pods().all().get(0);
         String image = pod.image(target.container());
@@ -375,25 +355,13 @@ public final class KubernetesPlatform implements Platform {
     }
 
     @Override
-    public Optional<String> logIfEnded(CommandName start, String address)
-            throws InterruptedException {
-        if (!started.contains(start.key() + " " + address)) {
-            return Optional.empty();
-        }
-        try {
-            ContainerSettings settings = parts().settings();
-            return start == CommandName.START_COMPANION
-                    ? parts().helpers().logIfCompanionEnded(settings)
-                    : parts().pods()
-                            .logIfEnded(
-                                    Kubernetes.pod(address),
-                                    start == CommandName.START_CATAMARAN
-                                            ? PodTemplates.MEMBER
-                                            : target.container(),
-                                    settings.nacos2());
-        } catch (IOException unknown) {
-            return Optional.empty();
-        }
+    public Optional<String> logIfEnded(Request request, ServerRole server)
+            throws IOException, InterruptedException {
+        ContainerSettings settings = parts().settings();
+        String container = server == ServerRole.MEMBER ? PodTemplates.MEMBER : target.container();
+        return server == ServerRole.COMPANION
+                ? parts().helpers().logIfCompanionEnded(settings)
+                : parts().pods().logIfEnded(pod(request), container, settings.nacos2());
     }
 
     @Override

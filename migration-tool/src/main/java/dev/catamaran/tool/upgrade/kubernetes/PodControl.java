@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -41,23 +41,6 @@ final class PodControl {
     /** Lists the unanswered connection attempts to a port. */
     private static final String CONNECTING =
             "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ':%04X 02 '; true";
-
-    /** Sends a signal to the processes of a program. It needs no more than BusyBox has. */
-    static final String SIGNAL =
-            """
-            for proc in /proc/[0-9]*; do
-              case $(readlink "$proc/exe") in */%s) kill -s %s "${proc##*/}" ;; esac
-            done; true
-            """;
-
-    /** Waits up to 5 s until nothing listens on the ports, which are given in hexadecimal. */
-    private static final String AWAIT_CLOSED =
-            """
-            n=0
-            while cat /proc/net/tcp /proc/net/tcp6 | grep -Eq ':(%04X|%04X) 0+:0000 0A' && [ $((n += 1)) -le 25 ]; do
-              sleep 0.2
-            done; true
-            """;
 
     private final ApiClient api;
     private final Waiter waiter;
@@ -120,7 +103,7 @@ final class PodControl {
         set.choose(name, ChosenServer.NONE);
         Pod pod =
                 waiter.forPod(name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
-        long began = Ticker.SYSTEM.nowMs();
+        long began = waiter.ticker().nowMs();
         if (pod.isOriginal()) {
             stopOriginal(pod);
         } else if (pod.isTransitional()) {
@@ -168,12 +151,12 @@ final class PodControl {
         int port = templates().port();
         // the data ends with the process. It has half a minute left if it is process 1, which
         // ignores this
-        String hold = templates().workload().keepsData() ? "" : SIGNAL.formatted("java", "STOP");
+        String hold = templates().workload().keepsData() ? "" : signal("java", "STOP");
         try {
             api.shell(pod.name(), nacos())
                     .text(
-                            SIGNAL.formatted("java", "TERM")
-                                    + AWAIT_CLOSED.formatted(port, port - 1000)
+                            signal("java", "TERM")
+                                    + Bash.script("kubernetes/await-closed.sh", "" + port)
                                     + hold);
             data.saveOriginal(pod.name());
         } catch (IOException ended) {
@@ -249,7 +232,7 @@ final class PodControl {
                 () -> {
                     try {
                         InetAddress own = InetAddress.getByName(pod.ip());
-                        return Stream.of(InetAddress.getAllByName(host)).anyMatch(own::equals)
+                        return HostNames.resolveAll(host).contains(own)
                                 ? ""
                                 : host + " is still another address";
                     } catch (UnknownHostException e) {
@@ -267,7 +250,7 @@ final class PodControl {
                 log.accept("  waiting until " + why);
                 said = why;
             }
-            Ticker.SYSTEM.pause(Duration.ofSeconds(2));
+            waiter.ticker().pause(Duration.ofSeconds(2));
             why = tooEarly(waiter.forPod(name, Pod::isRunning));
         }
         stopped(name, false);
@@ -363,12 +346,16 @@ final class PodControl {
         }
         for (Pod pod : all()) {
             if (!pod.isTransitional() && pod.isRunning()) {
-                api.shell(pod.name(), nacos()).text(SIGNAL.formatted("peer-finder", signal));
+                api.shell(pod.name(), nacos()).text(signal("peer-finder", signal));
             }
         }
     }
 
-    private static void pauseUntil(long timeMs) throws InterruptedException {
-        Ticker.SYSTEM.pause(Duration.ofMillis(Math.max(0, timeMs - Ticker.SYSTEM.nowMs())));
+    private void pauseUntil(long timeMs) throws InterruptedException {
+        waiter.ticker().pause(Duration.ofMillis(Math.max(0, timeMs - waiter.ticker().nowMs())));
+    }
+
+    static String signal(String program, String signal) {
+        return Bash.script("kubernetes/signal.sh", program, signal);
     }
 }

@@ -41,7 +41,7 @@ record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> 
             for (String address : addresses) {
                 if (!Kubernetes.pod(address).equals(restarting)) {
                     api.shell(Kubernetes.pod(address), target.container())
-                            .text(PodControl.SIGNAL.formatted("peer-finder", signal));
+                            .text(PodControl.signal("peer-finder", signal));
                 }
             }
         }

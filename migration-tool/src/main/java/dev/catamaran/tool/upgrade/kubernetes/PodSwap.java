@@ -2,17 +2,14 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
-import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.platform.ServerRole;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -50,9 +47,9 @@ record PodSwap(
                 secretName());
     }
 
-    private Template earlier(Step step) throws IOException {
-        return images.imageOf(step.from()).isPresent()
-                ? of(step.from())
+    private Template earlier(Request request) throws IOException {
+        return images.imageOf(request.from()).isPresent()
+                ? of(request.from())
                 : new Template(
                         new PodTemplates.WithSecret(
                                 (ObjectNode) templates().workload().template(), Map.of()),
@@ -63,55 +60,31 @@ record PodSwap(
         return new Template(templates().idle(), templates().names().servers());
     }
 
-    /**
-     * Runs a command of a swap.
-     *
-     * @param records what a single server showed before its stop
-     */
-    void run(CommandName name, String address, Step step, Way way, Path records)
-            throws IOException, InterruptedException {
-        String pod = Kubernetes.pod(address);
-        switch (name) {
-            case STOP_OLD, STOP_NEW -> {
-                set.prepare();
-                // it would take a pod that is being replaced off the member list
-                pods.signalPeerFinders("STOP");
-                Template next = name == CommandName.STOP_OLD ? of(step.to()) : earlier(step);
-                replace(pod, keepsData() ? idle() : next);
-            }
-            case PREPARE_NEW, RETURN_DERBY ->
-                    onClaim(
-                            pod,
-                            ReleaseImages.dataVerb(name, step, way, address),
-                            Optional.of(records).filter(file -> way == Way.SINGLE));
-            case START_NEW -> start(pod, of(step.to()));
-            case START_OLD -> {
-                onClaim(pod, ReleaseImages.dataVerb(name, step, way, address), Optional.empty());
-                start(pod, earlier(step));
-                Template later = of(step.to());
-                if (pods.all().stream().anyMatch(later::made)) {
-                    // a deleted pod of the later release must return as such, to read its data
-                    set.use(later.pod(), later.secret());
-                }
-            }
-            default -> throw new IllegalArgumentException(name + " is no command of a swap");
+    void stop(Request request, ServerRole server) throws IOException, InterruptedException {
+        set.prepare();
+        // it would take a pod that is being replaced off the member list
+        pods.signalPeerFinders("STOP");
+        Template next = server == ServerRole.OLD ? of(request.to()) : earlier(request);
+        replace(Kubernetes.pod(request.address()), keepsData() ? idle() : next);
+    }
+
+    void start(Request request, ServerRole server) throws IOException, InterruptedException {
+        String pod = Kubernetes.pod(request.address());
+        Template later = of(request.to());
+        replace(pod, server == ServerRole.NEW ? later : earlier(request));
+        set.waiter().forPod(pod, one -> !one.ip().isEmpty() && !one.isStuck());
+        if (pods.all().stream().anyMatch(one -> releaseOf(one).equals(Optional.of(request.to())))) {
+            // a deleted pod of the later release must return as such, to read its data
+            set.use(later.pod(), later.secret());
         }
     }
 
-    private void start(String pod, Template template) throws IOException, InterruptedException {
-        replace(pod, template);
-        set.waiter().forPod(pod, one -> !one.ip().isEmpty() && !one.isStuck());
-    }
-
-    private void onClaim(String pod, List<String> verb, Optional<Path> input)
+    void onClaim(String pod, String script, Optional<Path> input)
             throws IOException, InterruptedException {
         if (keepsData()) {
             replace(pod, idle());
             set.waiter().forPod(pod, Pod::isRunning);
-            String script =
-                    verb.stream()
-                            .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                            .collect(Collectors.joining(" ", "catamaran ", ""));
+
             // the verb reads its input only for Nacos 1.3, and the sender must not be cut off
             set.api()
                     .exec(
@@ -137,12 +110,9 @@ record PodSwap(
     }
 
     /** The release of the file that this pod runs; empty for the operator's own. */
-    Optional<String> releaseOf(Pod pod) throws IOException {
-        for (String release : images.versions()) {
-            if (of(release).made(pod)) {
-                return Optional.of(release);
-            }
-        }
-        return Optional.empty();
+    Optional<String> releaseOf(Pod pod) {
+        return Optional.ofNullable(
+                        images.releases().get(pod.image(templates().workload().container())))
+                .filter(release -> !pod.isOriginal());
     }
 }

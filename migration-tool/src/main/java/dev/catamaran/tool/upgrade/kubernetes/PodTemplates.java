@@ -10,6 +10,7 @@ import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +61,10 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     ObjectNames names() {
         return new ObjectNames(workload.name());
+    }
+
+    String companionAddress() {
+        return names().companion() + ":" + port();
     }
 
     int port() {
@@ -296,7 +301,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                         List.of(
                                 "sh",
                                 "-c",
-                                Json.literal(Json.resource("supervise.sh")),
+                                Json.literal(Resources.text("kubernetes/supervise.sh")),
                                 "supervise",
                                 server.key(),
                                 Integer.toString(server.stopSeconds))));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Waits for Kubernetes to do what it was asked to. */
-record Waiter(ObjectReader objects, Duration limit) {
+record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
 
     private static final Duration POLL = Duration.ofMillis(300);
 
@@ -18,14 +18,14 @@ record Waiter(ObjectReader objects, Duration limit) {
     }
 
     void until(String what, Condition condition) throws IOException, InterruptedException {
-        long deadline = Ticker.SYSTEM.nowMs() + limit.toMillis();
+        long deadline = ticker.nowMs() + limit.toMillis();
         for (String unmet = condition.unmet(); !unmet.isEmpty(); unmet = condition.unmet()) {
-            if (Ticker.SYSTEM.nowMs() > deadline) {
+            if (ticker.nowMs() > deadline) {
                 throw new IOException(
                         "waited %d s (timeouts.start) for %s: %s"
                                 .formatted(limit.toSeconds(), what, unmet));
             }
-            Ticker.SYSTEM.pause(POLL);
+            ticker.pause(POLL);
         }
     }
 

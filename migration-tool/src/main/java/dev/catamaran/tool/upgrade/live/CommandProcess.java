@@ -28,13 +28,21 @@ import java.util.stream.Collectors;
  * @param folder the job's folder, for their output
  * @param limit how long one process may run
  */
-public record CommandProcess(Path directory, Path folder, Duration limit) {
+public record CommandProcess(Path directory, Path folder, Duration limit) implements ProgramRunner {
+
+    /** For a verb that has no job, and only asks. */
+    public static final ProgramRunner WITHOUT_JOB =
+            new CommandProcess(Path.of(""), Path.of(""), Duration.ofMinutes(5));
 
     private static final int TAIL_BYTES = 2_000;
 
     /** What a process gets on standard input. */
     public interface Input {
         Input NONE = out -> {};
+
+        static Input of(Optional<Path> file) {
+            return file.<Input>map(one -> out -> Files.copy(one, out)).orElse(NONE);
+        }
 
         void writeTo(OutputStream out) throws IOException;
     }
@@ -44,6 +52,7 @@ public record CommandProcess(Path directory, Path folder, Duration limit) {
      *
      * @param input for {@code unpack-records}, the packed records follow it
      */
+    @Override
     public void run(CommandName name, String address, List<List<String>> lists, Input input)
             throws StepFailedException, InterruptedException {
         String what = name.key() + " for " + address;
@@ -79,13 +88,9 @@ public record CommandProcess(Path directory, Path folder, Duration limit) {
         }
     }
 
-    /** The records that the current step has saved from a running server, as an export. */
-    public Input carriedRecords() {
-        return out -> Files.copy(carriedFile(), out);
-    }
-
-    public Path carriedFile() {
-        return folder.resolve(JournalStore.CARRIED);
+    /** The export of the records that the current step of a job has saved from a running server. */
+    public static Path carriedFile(Path job) {
+        return job.resolve(JournalStore.CARRIED);
     }
 
     private Path records() {
@@ -136,6 +141,25 @@ public record CommandProcess(Path directory, Path folder, Duration limit) {
                     SavedText.decode(Files.readAllBytes(err)));
         } finally {
             Files.delete(out);
+            Files.delete(err);
+        }
+    }
+
+    @Override
+    public Output ask(List<String> command, Input input, OutputStream out)
+            throws IOException, InterruptedException {
+        Path err = Files.createTempFile("catamaran-command", ".err");
+        try {
+            Process process = start(new ProcessBuilder(command).redirectError(err.toFile()), input);
+            // ends the copying below, which has no timeout of its own
+            process.onExit()
+                    .completeOnTimeout(process, limit.toSeconds(), TimeUnit.SECONDS)
+                    .thenAccept(late -> late.toHandle().destroyForcibly());
+            try (InputStream in = process.getInputStream()) {
+                in.transferTo(out);
+            }
+            return new Output(process.waitFor(), "", SavedText.decode(Files.readAllBytes(err)));
+        } finally {
             Files.delete(err);
         }
     }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
  * @param directory where commands run: the folder of the upgrade file
  * @param folder the job's folder, for their output
  */
-public record ProcessRunner(UpgradeFile file, Path directory, Path folder) implements Platform {
+public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
+        implements Platform, PlatformInspector {
 
     /** The examples name images this way until the operator has filled them in. */
     private static final Pattern UNFILLED =

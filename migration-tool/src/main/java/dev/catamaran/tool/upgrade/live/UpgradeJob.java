@@ -168,7 +168,8 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                         store.timeline(),
                         progress.restarts()
                                 ? List.of()
-                                : platform.leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
+                                : platform.inspector()
+                                        .leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
         return new Ending(id, result, write(report, folder), report.harm());
     }
 

@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.traffic;
 
+import dev.catamaran.tool.upgrade.platform.Resources;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Runs scripts somewhere. They travel on standard input, because they may hold a token. */
 @FunctionalInterface
@@ -37,15 +37,23 @@ public interface Bash {
             throws IOException, InterruptedException {
         StringBuilder script = new StringBuilder();
         variables.forEach((name, value) -> script.append(name + "=" + quoted(value) + "\n"));
-        try (InputStream in = requireNonNull(Bash.class.getResourceAsStream(resource))) {
-            // as one group, so that a script that is cut off does nothing
-            script.append("{\n" + new String(in.readAllBytes(), UTF_8) + "} </dev/null\n");
-        }
+        // as one group, so that a script that is cut off does nothing
+        script.append("{\n" + Resources.text("traffic/" + resource) + "} </dev/null\n");
         return run(script.toString()).strip().lines().reduce("", (earlier, later) -> later);
     }
 
     /** This text as one word of a shell script. */
     static String quoted(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /** These words as one command. */
+    static String line(List<String> words) {
+        return words.stream().map(Bash::quoted).collect(Collectors.joining(" "));
+    }
+
+    /** A script of the tool's jar, with its arguments. */
+    static String script(String name, String... arguments) {
+        return "set -- " + line(List.of(arguments)) + "\n" + Resources.text(name);
     }
 }

@@ -14,18 +14,3 @@ compose:
 
 nodes:
 %s
-# A service that the driver adds. It serves configuration and logins while no Nacos server is left.
-companion: "nacos-companion:%d"
-
-context-path: %s
-on-harm: undo      # or stop
-packet-filter: true  # keeps clients away from a server while it is replaced
-soak: 10m          # in JRAFT, before FINALIZED
-settle: 30s        # after each replacement
-timeouts:
-  command: 15m
-  start: 5m
-  gate: 5m
-allow-missing:     # instances whose applications may end during one step
-  ephemeral: 10%%
-  persistent: 0%%

@@ -326,10 +326,6 @@ settings() {
         ${pid:+--pid "$pid"} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
 }
 
-schema_version() {
-    if as_user grep -qs config_info_gray "$nacos2/conf/mysql-schema.sql"; then echo 2.5; else echo 2.4; fi
-}
-
 # --- installing
 
 make_dir() {
@@ -617,7 +613,7 @@ act() {
     facts) facts "$@" ;;
     settings) settings "$@" ;;
     secret-seed) secret_seed "$1" ;;
-    schema-check) catamaran schema check --home "$home" --to "$(schema_version)" --json "$@" ;;
+    schema-check) catamaran schema check --home "$home" --json "$@" ;;
     ports) catamaran upgrade ports --json "$@" ;;
     log-if-ended) log_if_ended "$1" ;;
     install-catamaran) unpack "$dir/catamaran" "$1" ;;
@@ -633,10 +629,7 @@ act() {
         as_user mkdir -p "$dir/backup"
         catamaran schema dump --home "$home" --out "$dir/backup/database-$(date -u +%Y%m%dT%H%M%SZ).sql"
         ;;
-    schema)
-        case ${2:-} in 3.*) set -- --sync-copies ;; *) set -- ;; esac
-        catamaran schema apply --home "$home" --to "$(schema_version)" --journal "$dir/journal" "$@"
-        ;;
+    schema) catamaran schema apply --home "$home" --journal "$dir/journal" "${@:3}" ;;
     start-companion)
         start catamaran-companion simple "$dir/catamaran/bin/catamaran" companion --nacos "$nacos2" \
             --home "$home" --address "$companion" --companion-home "$dir/companion" --start

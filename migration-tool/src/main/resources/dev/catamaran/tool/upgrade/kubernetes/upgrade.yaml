@@ -18,17 +18,3 @@ kubernetes:
 
 nodes:
 %s
-# A pod that the driver adds. It serves configuration and logins while no Nacos server is left.
-companion: "%s:%d"
-
-context-path: %s
-on-harm: undo      # or stop
-soak: 10m          # in JRAFT, before FINALIZED
-settle: 30s        # after each replacement
-timeouts:
-  command: 15m
-  start: 5m
-  gate: 5m
-allow-missing:     # instances whose applications may end during one step
-  ephemeral: 10%%
-  persistent: 0%%

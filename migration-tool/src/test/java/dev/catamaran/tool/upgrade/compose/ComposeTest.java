@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
+import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
@@ -71,7 +74,7 @@ class ComposeTest {
     @TempDir Path folder;
 
     private static Container container(String json, int number) throws IOException {
-        return new Container(Docker.json(json.replace("#", "" + number)));
+        return new Container(DockerEngine.json(json.replace("#", "" + number)));
     }
 
     private static List<String> checks(String project, String container) throws IOException {
@@ -129,7 +132,7 @@ class ComposeTest {
                         container(updater, 2),
                         container(updater.replace("running", "exited"), 3));
 
-        assertThat(ComposeFindings.ofEngine(all))
+        assertThat(EngineCheck.controllers(all))
                 .singleElement()
                 .satisfies(one -> assertThat(one.remedy()).endsWith("docker stop nacos2"));
     }
@@ -182,9 +185,9 @@ class ComposeTest {
 
     private Workspace saved(String project) throws Exception {
         Workspace workspace = workspace();
-        workspace.save(ComposeModel.parse(project));
+        workspace.saved().write(Workspace.MODEL, project);
         for (String service : workspace.compose().services().values()) {
-            workspace.save(service, new FakeContainer().read());
+            workspace.saved().save(service, new FakeContainer().read());
         }
         return workspace;
     }

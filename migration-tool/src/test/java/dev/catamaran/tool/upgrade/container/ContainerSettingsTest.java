@@ -85,7 +85,7 @@ class ContainerSettingsTest {
                 .containsEntry("NACOS_AUTH_ENABLE", "true")
                 .doesNotContainKey("SPRING_DATASOURCE_PLATFORM");
         assertThat(settings.trial()).containsEntry("NACOS_AUTH_ENABLE", "false");
-        assertThat(settings.trialHasLogins()).isFalse();
+        assertThat(settings.report().derby()).isTrue();
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -51,7 +52,8 @@ class ApiClientTest {
                         SSLContext.getDefault(),
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                         Files.writeString(folder.resolve("token"), "abc\n"),
-                        "shop");
+                        "shop",
+                        Duration.ofMinutes(1));
     }
 
     @AfterEach

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,7 +75,8 @@ class ServiceEndpointsTest {
                         SSLContext.getDefault(),
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                         Files.writeString(folder.resolve("token"), "abc"),
-                        "prod");
+                        "prod",
+                        Duration.ofMinutes(1));
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class SuperviseScriptTest {
                         folder.resolve("entry"), "#!/bin/sh\ncd " + folder + "\n" + server);
         assertThat(entry.toFile().setExecutable(true)).isTrue();
         String script =
-                Json.resource("supervise.sh")
+                Resources.text("kubernetes/supervise.sh")
                         .replace("/run/catamaran", folder.toString())
                         .replace("/etc/catamaran-servers", choices.toString())
                         .replace("$HOSTNAME", "nacos-0")

@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.compose;
+package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.Ticker;
@@ -8,23 +8,28 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Resolves the members' names for the driver. Docker's DNS answers only inside its networks, and a
  * new container may have a new address.
  */
-final class ContainerAddresses implements HostNames.Source {
+public final class ContainerAddresses implements HostNames.Source {
 
     private static final long KEEP_MS = 2_000;
 
-    private final String project;
-    private final Map<String, String> serviceOfHost;
+    private final DockerEngine engine;
+    private final String filter;
+    private final Map<String, Predicate<Container>> owners;
     private List<Container> containers = List.of();
     private long expiresMs;
 
-    ContainerAddresses(String project, Map<String, String> serviceOfHost) {
-        this.project = project;
-        this.serviceOfHost = Map.copyOf(serviceOfHost);
+    /** The filter is one of {@code docker ps}, and the owners tell the container of each name. */
+    public ContainerAddresses(
+            DockerEngine engine, String filter, Map<String, Predicate<Container>> owners) {
+        this.engine = engine;
+        this.filter = filter;
+        this.owners = Map.copyOf(owners);
     }
 
     /** To be called after a container was started or stopped. */
@@ -34,26 +39,26 @@ final class ContainerAddresses implements HostNames.Source {
 
     @Override
     public Optional<InetAddress> find(String host) throws UnknownHostException {
-        String service = serviceOfHost.get(host);
-        if (service == null) {
+        Predicate<Container> isOwner = owners.get(host);
+        if (isOwner == null) {
             return Optional.empty();
         }
         String address =
                 containers().stream()
-                        .filter(container -> container.serves(project, service))
+                        .filter(isOwner)
                         .flatMap(container -> container.addresses().stream())
                         .findFirst()
                         .orElseThrow(
                                 () ->
                                         new UnknownHostException(
-                                                "no container of " + service + " runs"));
+                                                "no container of " + host + " runs"));
         return Optional.of(InetAddress.getByName(address));
     }
 
     private synchronized List<Container> containers() throws UnknownHostException {
         if (Ticker.SYSTEM.nowMs() >= expiresMs) {
             try {
-                containers = Docker.containersOf(project);
+                containers = engine.containers(filter);
             } catch (IOException e) {
                 // the servers outlive a busy or restarting engine, and so do their addresses
                 if (containers.isEmpty()) {

@@ -1,6 +1,5 @@
-package dev.catamaran.tool.upgrade.compose;
+package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.upgrade.container.ContainerShell;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,67 +8,67 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** A container, as {@code docker inspect} describes it. Its variables hold secrets. */
-record Container(JsonNode json) {
+public record Container(JsonNode json) {
 
     /**
      * A volume or bind mount.
      *
      * @param volume the volume's name; empty for a bind mount
      */
-    record Mount(String target, String source, String volume) {
+    public record Mount(String target, String source, String volume) {
 
-        boolean isAnonymous() {
+        public boolean isAnonymous() {
             return volume.matches("[0-9a-f]{64}");
         }
     }
 
-    String id() {
+    public String id() {
         return json.path("Id").asString("");
     }
 
-    String name() {
+    public String name() {
         return json.path("Name").asString("").replaceFirst("^/", "");
     }
 
-    String imageName() {
+    public String imageName() {
         return json.at("/Config/Image").asString("");
     }
 
-    String imageId() {
+    public String imageId() {
         return json.path("Image").asString("");
     }
 
     /** The value of a label of Compose, such as {@code service}; empty if it has none. */
-    String label(String key) {
+    public String label(String key) {
         return json.at("/Config/Labels").path("com.docker.compose." + key).asString("");
     }
 
     /** Whether it is the container of a service, and not one of {@code docker compose run}. */
-    boolean serves(String project, String service) {
+    public boolean serves(String project, String service) {
         return label("project").equals(project)
                 && label("service").equals(service)
                 && !label("oneoff").equals("True");
     }
 
     /** The id of its first process on the engine's machine; 0 unless it runs. */
-    String pid() {
+    public String pid() {
         return Long.toString(json.at("/State/Pid").asLong(0));
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return json.at("/State/Status").asString("").equals("running");
     }
 
     /** Whether its process has ended since it was started, even if Docker started it again. */
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return !isRunning() || json.path("RestartCount").asInt(0) > 0;
     }
 
-    Instant started() {
+    public Instant started() {
         return Instant.parse(json.at("/State/StartedAt").asString(""));
     }
 
-    Map<String, String> variables() {
+    public Map<String, String> variables() {
         Map<String, String> variables = new HashMap<>();
         for (JsonNode variable : json.at("/Config/Env")) {
             String[] pair = variable.asString("").split("=", 2);
@@ -80,7 +79,7 @@ record Container(JsonNode json) {
         return variables;
     }
 
-    List<Mount> mounts() {
+    public List<Mount> mounts() {
         return json.path("Mounts")
                 .valueStream()
                 .map(
@@ -92,12 +91,12 @@ record Container(JsonNode json) {
                 .toList();
     }
 
-    boolean hasVolume(String name) {
+    public boolean hasVolume(String name) {
         return mounts().stream().anyMatch(mount -> mount.volume().equals(name));
     }
 
     /** Its IPv4 addresses; none unless it runs. */
-    List<String> addresses() {
+    public List<String> addresses() {
         return json.at("/NetworkSettings/Networks")
                 .valueStream()
                 .map(network -> network.path("IPAddress").asString(""))
@@ -106,17 +105,13 @@ record Container(JsonNode json) {
     }
 
     /** The names and addresses by which other containers reach it. */
-    List<String> hosts() {
+    public List<String> hosts() {
         List<String> hosts = new ArrayList<>(addresses());
         hosts.addAll(List.of(name(), label("service"), json.at("/Config/Hostname").asString("")));
         for (JsonNode network : json.at("/NetworkSettings/Networks")) {
             network.path("Aliases").forEach(alias -> hosts.add(alias.asString("")));
         }
         return hosts;
-    }
-
-    ContainerShell shell() {
-        return Docker.shell(List.of("docker", "exec", id()));
     }
 
     @Override

@@ -1,0 +1,65 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a platform can tell about its servers without stopping or starting one. */
+public interface PlatformInspector {
+
+    /**
+     * Finds all that would stop the upgrade on the nodes. Must not change a server.
+     *
+     * @param instances how many instances the cluster holds
+     * @param accepted the settings whose loss the operator accepts
+     */
+    default CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
+            throws IOException, InterruptedException {
+        return CheckResult.NOTHING;
+    }
+
+    /** Whether no server runs or starts at an address; false if that is unknown. */
+    default boolean isStopped(String address) throws InterruptedException {
+        return false;
+    }
+
+    /**
+     * Whether the address of a stopped server refuses connections. That of a container vanishes.
+     */
+    default boolean refusesWhileStopped() {
+        return false;
+    }
+
+    /** How much longer than on hosts persistent writes wait for the last 1.x server's successor. */
+    default Duration extraWriteGap() {
+        return Duration.ZERO;
+    }
+
+    /** Why a reboot would start other servers than those that run, each with its remedy. */
+    default List<String> bootProblems() throws IOException, InterruptedException {
+        return List.of();
+    }
+
+    /** The release that the file upgrades to, where that can be told without a server. */
+    default Optional<String> targetRelease() {
+        return Optional.empty();
+    }
+
+    default TrafficControl traffic() {
+        return TrafficControl.NONE;
+    }
+
+    /** What the platform leaves on the nodes, for the report. */
+    default List<String> leftBehind(boolean upgraded) {
+        return List.of();
+    }
+
+    /** The digests of what the servers' MySQL database holds now; none if that is unknown. */
+    default Set<String> databaseDigests() throws IOException, InterruptedException {
+        return Set.of();
+    }
+}

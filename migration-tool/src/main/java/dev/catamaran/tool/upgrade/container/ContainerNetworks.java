@@ -1,0 +1,49 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.upgrade.traffic.PacketFilter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Reaches containers, for their packet filters and timers. The filter is a program of the engine's
+ * machine, and its rules go into the container's own network namespace.
+ */
+record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements PacketFilter.Nodes {
+
+    private Optional<Container> running(String address) throws IOException, InterruptedException {
+        return platform.container(address).filter(Container::isRunning);
+    }
+
+    private Bash bash(String address, String... command) {
+        return Bash.of(platform.engine(address).onHost().apply(List.of(command)));
+    }
+
+    @Override
+    public Optional<PacketFilter.Network> network(String address)
+            throws IOException, InterruptedException {
+        return running(address)
+                .map(one -> new PacketFilter.Network(bash(address, "bash", "-s"), one.pid()));
+    }
+
+    @Override
+    public Bash shell(String address) throws IOException, InterruptedException {
+        return bash(address, "docker", "exec", "-i", platform.existing(address).id(), "bash", "-s");
+    }
+
+    @Override
+    public Set<String> peers() throws IOException, InterruptedException {
+        Set<String> peers = new TreeSet<>();
+        for (Node server :
+                Stream.concat(file.nodes().stream(), file.companion().stream()).toList()) {
+            running(server.address()).ifPresent(one -> peers.addAll(one.addresses()));
+        }
+        return peers;
+    }
+}

@@ -1,0 +1,286 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.file.EngineDeployment;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * Looks at the engines, the images and the containers, and saves what it has read. It changes no
+ * server.
+ */
+public abstract class EngineCheck {
+    /** The images of programs that replace or restart other containers by themselves. */
+    private static final Pattern CONTROLLER =
+            Pattern.compile("(.*/)?(watchtower|ouroboros|autoheal|doco-cd)([:@].*)?");
+
+    protected final List<Finding> findings = new ArrayList<>();
+    protected final List<String> notes = new ArrayList<>();
+    private final EngineDeployment deployment;
+    private final List<DockerEngine> engines;
+    private final String salt = UUID.randomUUID().toString();
+    private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
+    private boolean current = true;
+
+    protected EngineCheck(EngineDeployment deployment, List<DockerEngine> engines) {
+        this.deployment = deployment;
+        this.engines = engines;
+    }
+
+    /** Whether a node runs the operator's image, and not one that the driver has put there. */
+    protected abstract boolean runsOwnImage(String address)
+            throws IOException, InterruptedException;
+
+    /** Checks a node that runs the old Nacos, and calls {@link #readSettings}. */
+    protected abstract void node(String address) throws IOException, InterruptedException;
+
+    /** Checks that the companion and the trial can be started. */
+    protected abstract void helpers(UpgradeFile file) throws IOException, InterruptedException;
+
+    /** Saves what the next containers are made from. */
+    protected abstract void save(SavedFiles saved) throws IOException, InterruptedException;
+
+    public static Finding unreadable(boolean compose, IOException failure) {
+        if (failure instanceof DockerEngine.RemoteEngineException) {
+            return new Finding(
+                    "",
+                    "engine",
+                    "docker is set to an engine on another machine",
+                    "run the driver on that machine");
+        }
+        return new Finding(
+                "",
+                compose ? "compose" : "docker",
+                String.valueOf(failure.getMessage()),
+                "make docker ps and docker compose config work for this user and these files");
+    }
+
+    public static List<Finding> controllers(List<Container> containers) {
+        return containers.stream()
+                .filter(one -> one.isRunning() && CONTROLLER.matcher(one.imageName()).matches())
+                .map(
+                        one ->
+                                new Finding(
+                                        "",
+                                        "controller",
+                                        "the container %s (%s) may replace or restart a server during a step"
+                                                .formatted(one.name(), one.imageName()),
+                                        "stop it until the upgrade has ended: docker stop "
+                                                + one.name()))
+                .toList();
+    }
+
+    /**
+     * Checks what can be known without a login, and returns the keys that follow the nodes in a new
+     * file.
+     */
+    public String forNewFile(
+            List<String> nodes, String companion, List<String> via, List<Finding> found)
+            throws IOException, InterruptedException {
+        for (String address : nodes) {
+            node(address);
+        }
+        Optional<ContainerSettings> first = settings.values().stream().findFirst();
+        Way way = Way.of(nodes.size(), first.map(one -> one.process().version()).orElse(""));
+        images(way, via);
+        first.flatMap(any -> Finding.ofVia(way, via)).ifPresent(found::add);
+        found.addAll(findings);
+        // the login and --accept are given later, to upgrade check
+        ContainerSettings.judge(settings, true, false, Set.of()).findings().stream()
+                .filter(finding -> !finding.check().equals("setting-dropped"))
+                .forEach(found::add);
+        return found.isEmpty()
+                ? way.settings(companion, first.orElseThrow().contextPath(), via, true)
+                : "";
+    }
+
+    CheckResult runAndSave(
+            EnginePlatform platform,
+            Optional<ReleaseImages> images,
+            ClusterState cluster,
+            Set<String> accepted)
+            throws IOException, InterruptedException {
+        UpgradeFile file = platform.file;
+        if (file.way() == Way.ROLLING) {
+            images.ifPresent(read -> roll(cluster, read));
+        }
+        Optional<String> target = images.map(ReleaseImages::target);
+        for (NodeState node : cluster.nodes()) {
+            if (file.hasMembers()
+                    ? node.runs(Software.NACOS_1)
+                    : target.map(node::runsBefore).orElse(true) && runsOwnImage(node.address())) {
+                platform.context.log().accept("  checking " + node.address());
+                node(node.address());
+            }
+        }
+        helpers(file);
+        boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
+        boolean hasLogin = !platform.context.trial().admin().isNone();
+        CheckResult judged = ContainerSettings.judge(settings, hasLogin, toNacos3, accepted);
+        // a faulty reading must not replace the one that the members were started from
+        if (findings.isEmpty() && ContainerSettings.areSound(settings.values())) {
+            save(platform.saved);
+            Optional<String> seed = platform.saved.secretSeed(toNacos3);
+            for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
+                platform.saved.save(
+                        platform.name(node.getKey()),
+                        node.getValue().forRelease(target.orElseThrow(), seed));
+            }
+            if (!judged.embedded()) {
+                judged = judged.and(database(platform, images.orElseThrow().schemaVersion()));
+            }
+        }
+        return new CheckResult(findings, notes)
+                .and(judged)
+                .and(CheckResult.ofReleases(images.map(ReleaseImages::versions).orElse(List.of())));
+    }
+
+    private CheckResult database(EnginePlatform platform, String version)
+            throws IOException, InterruptedException {
+        String address = settings.keySet().iterator().next();
+        List<String> options = new ArrayList<>(List.of("--to=" + version));
+        if (current) {
+            options.add("--digests");
+        } else {
+            notes.add(
+                    deployment.image()
+                            + " holds an earlier Catamaran, so the database is compared with the"
+                            + " server only at the trial start.");
+        }
+        return SchemaAnswer.of(address, platform.checkSchema(address, options));
+    }
+
+    /** Returns the releases, if every image can be used on every engine. */
+    Optional<ReleaseImages> images(Way way, List<String> via)
+            throws IOException, InterruptedException {
+        Map<String, String> releases = new LinkedHashMap<>();
+        List<String> images = ReleaseImages.named(via, deployment.nacos2Image());
+        for (DockerEngine engine : engines) {
+            findings.addAll(controllers(engine.containers()));
+            try {
+                current &=
+                        !isUsable(engine, deployment.image())
+                                || isCurrent(engine, deployment.image());
+            } catch (IOException e) {
+                add(
+                        "",
+                        "image",
+                        deployment.image() + " does not run Catamaran: " + e.getMessage(),
+                        "name an image that was built from Catamaran's Dockerfile");
+            }
+            for (String image : images) {
+                try {
+                    if (isUsable(engine, image) && !releases.containsKey(image)) {
+                        releases.put(
+                                image,
+                                ReleaseImages.require(engine.shellIn(image).nacosVersion(), way));
+                    }
+                } catch (IOException e) {
+                    add(
+                            "",
+                            "image",
+                            image + " cannot be used: " + e.getMessage(),
+                            ReleaseImages.remedy(way));
+                }
+            }
+        }
+        return Optional.of(new ReleaseImages(releases))
+                .filter(all -> releases.size() == images.size());
+    }
+
+    /**
+     * Existing upgrade files name images of earlier Catamaran releases, which lack some actions.
+     */
+    static boolean isCurrent(DockerEngine engine, String image)
+            throws IOException, InterruptedException {
+        return engine.shellIn(image)
+                .text("catamaran --version && catamaran upgrade home --help")
+                .contains("rebuild-logs");
+    }
+
+    /**
+     * Refuses such an image for a roll that needs the rebuild. Those releases refused that roll
+     * too.
+     */
+    private void roll(ClusterState cluster, ReleaseImages images) {
+        if (!current
+                && !cluster.where(
+                                node -> node.release().filter(images::needRebuiltLogs).isPresent())
+                        .isEmpty()) {
+            add(
+                    "",
+                    "image",
+                    deployment.image()
+                            + " holds an earlier Catamaran, which cannot rebuild raft logs",
+                    "build the image again from the release of this driver");
+        }
+    }
+
+    private boolean isUsable(DockerEngine engine, String image)
+            throws IOException, InterruptedException {
+        if (ImageName.floats(image)) {
+            add(
+                    "",
+                    "floating-image",
+                    image + " may become another release at the next pull",
+                    "name the image with a version as its tag, or with a digest");
+            return false;
+        }
+        if (engine.imageId(image).isEmpty()) {
+            add(
+                    "",
+                    "image",
+                    "the engine lacks " + image,
+                    "run docker pull " + image + ", or build it");
+            return false;
+        }
+        return true;
+    }
+
+    protected void readSettings(Member node, DockerEngine engine, Container container)
+            throws InterruptedException {
+        try {
+            settings.put(
+                    node.toString(),
+                    ContainerSettings.read(
+                            engine.shell(container), container.started(), node, salt));
+        } catch (IOException e) {
+            findings.add(ContainerSettings.unreadable(node.toString(), e));
+        }
+    }
+
+    protected void requireReachable(Member node, String host) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, node.port()), 3_000);
+        } catch (IOException e) {
+            add(
+                    node.toString(),
+                    "unreachable",
+                    "this machine cannot connect to the container at %s:%d: %s"
+                            .formatted(host, node.port(), e.getMessage()),
+                    "wait until Nacos has started. Docker Desktop and rootless engines hide"
+                            + " containers' addresses, and are not supported");
+        }
+    }
+
+    protected void add(String node, String check, String evidence, String remedy) {
+        findings.add(new Finding(node, check, evidence, remedy));
+    }
+}

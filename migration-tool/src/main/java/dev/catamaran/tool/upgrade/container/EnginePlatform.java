@@ -1,0 +1,364 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.SettingsReport;
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Compose;
+import dev.catamaran.tool.upgrade.file.EngineDeployment;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.live.SchemaAnswer;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.platform.DataChange;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.traffic.PacketFilter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops, starts and inspects servers on Docker engines. A subclass says how their containers are
+ * made.
+ */
+public abstract class EnginePlatform implements ServerControl {
+
+    public static final String DATA = HOME + "/data";
+
+    /** Where a container of Catamaran finds the saved settings. */
+    public static final String SAVED_SETTINGS = "/etc/catamaran-settings.json";
+
+    /** tar ends with 1 when a file changed while it was read, which a running server's do. */
+    private static final String PACK_HOME =
+            "cd " + HOME + " && { tar -c -f - conf data || [ $? = 1 ]; }";
+
+    protected final PlatformContext context;
+    protected final UpgradeFile file;
+    protected final SavedFiles saved;
+    private final EngineDeployment deployment;
+    private final ContainerAddresses addresses;
+    private final Set<String> provedTrials = new HashSet<>();
+    private @Nullable ReleaseImages releases;
+
+    /** From now on, this process resolves the members' names by these addresses. */
+    protected EnginePlatform(
+            PlatformContext context, SavedFiles saved, ContainerAddresses addresses) {
+        this.context = context;
+        this.file = context.file();
+        this.saved = saved;
+        this.addresses = addresses;
+        this.deployment = file.deployment(EngineDeployment.class).orElseThrow();
+        HostNames.askFirst(addresses);
+    }
+
+    /** The engine of a node or of the companion. */
+    protected abstract DockerEngine engine(String address);
+
+    /** The name of a node in the saved files. */
+    protected abstract String name(String address);
+
+    /** The container of a node or of the companion, running or not. */
+    protected abstract Optional<Container> container(String address)
+            throws IOException, InterruptedException;
+
+    /** The volume that the driver gives a node whose data is in its container. */
+    protected abstract Optional<String> addedVolume(String address) throws IOException;
+
+    /** Replaces the container, unless it is that of this server already. */
+    protected abstract void create(Request request, ServerRole server, boolean start)
+            throws IOException, StepFailedException, InterruptedException;
+
+    /** A text that is equal for nodes whose trial starts would be. */
+    protected abstract String trialDefinition(String address)
+            throws IOException, InterruptedException;
+
+    /** Returns the address at which the driver reaches the trial server. */
+    protected abstract Member startTrial(Request request)
+            throws IOException, StepFailedException, InterruptedException;
+
+    protected abstract Optional<Container> trial(String address)
+            throws IOException, InterruptedException;
+
+    /** Runs {@code catamaran schema check --json} with a node's saved settings and network. */
+    protected abstract Output checkSchema(String address, List<String> options)
+            throws IOException, InterruptedException;
+
+    protected abstract EngineCheck newCheck() throws IOException, InterruptedException;
+
+    @Override
+    public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
+            throws InterruptedException {
+        try {
+            EngineCheck check = newCheck();
+            Optional<ReleaseImages> images = check.images(file.way(), file.via());
+            releases = images.orElse(null);
+            return check.runAndSave(this, images, cluster, accepted);
+        } catch (IOException e) {
+            return CheckResult.of(
+                    List.of(EngineCheck.unreadable(deployment instanceof Compose, e)));
+        }
+    }
+
+    /** Read once in each run, since the file may name other images than at the check. */
+    protected ReleaseImages releases() throws IOException, InterruptedException {
+        if (releases == null) {
+            Map<String, String> read = new LinkedHashMap<>();
+            for (String image : ReleaseImages.named(file.via(), deployment.nacos2Image())) {
+                read.put(image, engine(file.addresses().get(0)).shellIn(image).nacosVersion());
+            }
+            releases = new ReleaseImages(read);
+        }
+        return releases;
+    }
+
+    /** For advice, which must not fail. */
+    protected String knownTarget() {
+        return releases == null ? "VERSION" : releases.target();
+    }
+
+    @Override
+    public String target() throws IOException, InterruptedException {
+        return releases().target();
+    }
+
+    @Override
+    public Optional<ProcessSettings> savedSettings(String address) throws IOException {
+        return Optional.of(saved.settings(name(address)).process());
+    }
+
+    @Override
+    public Set<String> databaseDigests() throws IOException, InterruptedException {
+        return SchemaAnswer.digests(checkSchema(file.addresses().get(0), List.of("--digests")));
+    }
+
+    protected Container existing(String address) throws IOException, InterruptedException {
+        return container(address)
+                .orElseThrow(() -> new IOException(name(address) + " has no container"));
+    }
+
+    protected void execute(Request request, List<String> command, Input input)
+            throws StepFailedException, InterruptedException {
+        try {
+            engine(request.address()).change(request, command, input);
+        } finally {
+            addresses.forget();
+        }
+    }
+
+    /** Runs a docker command on a container, if there is one. */
+    protected void docker(Request request, Optional<Container> container, String... arguments)
+            throws StepFailedException, InterruptedException {
+        if (container.isPresent()) {
+            execute(
+                    request,
+                    join(join(List.of("docker"), arguments), container.get().id()),
+                    Input.NONE);
+        }
+    }
+
+    @Override
+    public void checkNode(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        saved.settings(name(request.address()));
+        execute(request, DockerEngine.runOnce(deployment.image(), "--version"), Input.NONE);
+    }
+
+    @Override
+    public void backUp(Request request, ServerRole server)
+            throws IOException, InterruptedException {
+        String address = request.address();
+        Path backup = SavedFiles.backup(saved.folder(), name(address) + "-running", ".tar");
+        engine(address).shell(existing(address)).save(PACK_HOME, backup);
+    }
+
+    @Override
+    public void stop(Request request, ServerRole server)
+            throws IOException, StepFailedException, InterruptedException {
+        if (server == ServerRole.NEW) {
+            // no server could follow without them
+            saved.settings(name(request.address()));
+        }
+        Optional<Container> container = container(request.address());
+        switch (server) {
+            case COMPANION -> docker(request, container, "rm", "--force", "--volumes");
+            case MEMBER, NACOS2 -> docker(request, container, "stop", "-t", "60");
+            // Nacos closes its ports and its raft at once, and then waits for idle threads.
+            // In images up to 1.4.2 it never gets the signal.
+            case NACOS1, OLD, NEW, SAME -> docker(request, container, "stop", "-t", "3");
+        }
+    }
+
+    @Override
+    public void start(Request request, ServerRole server, String variable)
+            throws IOException, StepFailedException, InterruptedException {
+        if (server != ServerRole.COMPANION && server != ServerRole.SAME) {
+            Optional<Container> original = withDataInLayer(request.address());
+            if (original.isPresent() && server == originalRole()) {
+                docker(request, original, "start");
+                return;
+            }
+            copyToVolume(request, original);
+        }
+        create(request, server, true);
+    }
+
+    private ServerRole originalRole() {
+        return file.hasMembers() ? ServerRole.NACOS1 : ServerRole.OLD;
+    }
+
+    @Override
+    public void changeData(
+            Request request, DataChange change, List<String> options, Optional<Path> input)
+            throws IOException, StepFailedException, InterruptedException {
+        String address = request.address();
+        Optional<Container> original = withDataInLayer(address);
+        if (change == DataChange.PUT_BACK && original.isPresent()) {
+            return;
+        }
+        if (change == DataChange.REBUILD_LOGS
+                && !EngineCheck.isCurrent(engine(address), deployment.image())) {
+            context.log()
+                    .accept(
+                            "  warning: %s holds an earlier Catamaran, so Nacos 2.x gets the raft logs as they are. Build the image again to have them rebuilt"
+                                    .formatted(deployment.image()));
+            return;
+        }
+        if (original.isPresent() || container(address).isEmpty()) {
+            // under another name, since pack and unpack transfer all input and output
+            Request preparation =
+                    new Request(CommandName.BACKUP_HOME, address, request.from(), request.to());
+            copyToVolume(preparation, original);
+            create(preparation, originalRole(), false);
+        }
+        List<String> tool =
+                DockerEngine.runOnce(
+                        "--volumes-from=" + existing(address).id(), deployment.image());
+        execute(request, join(tool, change.verb(HOME, options)), Input.of(input));
+    }
+
+    /** The node's container, if its records would be lost with it. */
+    private Optional<Container> withDataInLayer(String address)
+            throws IOException, InterruptedException {
+        Optional<String> volume = addedVolume(address);
+        return volume.isEmpty()
+                ? Optional.empty()
+                : container(address).filter(one -> !one.hasVolume(volume.get()));
+    }
+
+    /** Copies the data of such a container to the backups and to its new volume. */
+    private void copyToVolume(Request request, Optional<Container> original)
+            throws IOException, StepFailedException, InterruptedException {
+        if (original.isEmpty()) {
+            return;
+        }
+        if (original.get().isRunning()) {
+            throw new IOException(original.get() + " runs again, so its data cannot be copied");
+        }
+        String address = request.address();
+        Path copy = SavedFiles.backup(saved.folder(), name(address) + "-stopped", ".tar");
+        try (OutputStream out = Files.newOutputStream(copy)) {
+            engine(address).stream(
+                    List.of("docker", "cp", original.get().id() + ":" + DATA, "-"),
+                    Input.NONE,
+                    out);
+        }
+        String volume = "--volume=" + addedVolume(address).orElseThrow() + ":" + DATA;
+        String fill = Bash.script("container/fill-volume.sh", "--strip-components=1");
+        execute(
+                request,
+                DockerEngine.runOnce(volume, "--entrypoint=sh", deployment.image(), "-c", fill),
+                Input.of(Optional.of(copy)));
+    }
+
+    @Override
+    public void prove(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        String address = request.address();
+        String definition = trialDefinition(address);
+        if (provedTrials.contains(definition)) {
+            context.log().accept("  its target is set up exactly like one that has served");
+            return;
+        }
+        docker(request, trial(address), "rm", "--force", "--volumes");
+        try {
+            exerciseTrial(address, startTrial(request));
+            provedTrials.add(definition);
+        } catch (IOException e) {
+            Optional<Container> trial = trial(address);
+            String log = trial.isPresent() ? engine(address).logTail(trial.get()) : "";
+            throw new StepFailedException(
+                    "the target with the settings of %s: %s. Its log:\n%s"
+                            .formatted(address, e.getMessage(), log));
+        } finally {
+            docker(request, trial(address), "rm", "--force", "--volumes");
+        }
+    }
+
+    private void exerciseTrial(String address, Member trial)
+            throws IOException, InterruptedException {
+        ServerAddress server = new ServerAddress("http://" + trial, file.contextPath());
+        long deadline = context.ticker().nowMs() + file.times().start().toMillis();
+        while (!context.trial().isReady(server)) {
+            if (trial(address).map(Container::hasEnded).orElse(true)) {
+                throw new IOException("it did not start");
+            }
+            if (context.ticker().nowMs() > deadline) {
+                throw new IOException("it did not answer at " + trial + " within timeouts.start");
+            }
+            context.ticker().pause(Duration.ofSeconds(1));
+        }
+        SettingsReport settings = saved.settings(name(address)).report();
+        context.trial().exercise(server, Member.parse(address).orElseThrow(), settings);
+    }
+
+    @Override
+    public Optional<String> logIfEnded(Request request, ServerRole server)
+            throws IOException, InterruptedException {
+        Optional<Container> ended = container(request.address()).filter(Container::hasEnded);
+        return ended.isPresent()
+                ? Optional.of(engine(request.address()).logTail(ended.get()))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isStopped(String address) throws InterruptedException {
+        try {
+            return container(address).filter(Container::isRunning).isEmpty();
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    @Override
+    public TrafficControl traffic() {
+        return new PacketFilter(file, new ContainerNetworks(file, this));
+    }
+
+    /** The data is copied, and a container is made and started. */
+    @Override
+    public Duration extraWriteGap() {
+        return Duration.ofSeconds(5);
+    }
+}

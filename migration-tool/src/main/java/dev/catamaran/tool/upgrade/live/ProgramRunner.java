@@ -1,0 +1,36 @@
+package dev.catamaran.tool.upgrade.live;
+
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+
+/** Runs the programs of the driver's machine, such as ssh and docker. */
+public interface ProgramRunner {
+
+    /**
+     * Runs the argument lists of a command that changes something, and logs their output in the
+     * job's folder.
+     */
+    void run(CommandName name, String address, List<List<String>> lists, Input input)
+            throws StepFailedException, InterruptedException;
+
+    /**
+     * Runs a program, whatever its exit code. Its output, which may be binary and large, goes to
+     * the stream and not into the result.
+     */
+    Output ask(List<String> command, Input input, OutputStream out)
+            throws IOException, InterruptedException;
+
+    /** The same with the output in the result. */
+    default Output ask(List<String> command, Input input) throws IOException, InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Output ended = ask(command, input, out);
+        return new Output(ended.exitCode(), SavedText.decode(out.toByteArray()), ended.err());
+    }
+}

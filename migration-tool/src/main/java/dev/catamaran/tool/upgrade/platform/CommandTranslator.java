@@ -1,0 +1,169 @@
+package dev.catamaran.tool.upgrade.platform;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.PlatformInspector;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.live.ProcessRunner;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Turns the driver's commands into calls of a built-in platform, as the way and the releases
+ * require.
+ */
+public final class CommandTranslator implements Platform {
+
+    private record Start(Request request, ServerRole server) {}
+
+    private final PlatformContext context;
+    private final ServerControl control;
+
+    /** A server's end means nothing unless this run started it. */
+    private final Map<String, Start> started = new ConcurrentHashMap<>();
+
+    public CommandTranslator(PlatformContext context, ServerControl control) {
+        this.context = context;
+        this.control = control;
+    }
+
+    @Override
+    public void run(CommandName name, String address)
+            throws StepFailedException, InterruptedException {
+        run(name, address, Step.of(Step.Kind.PREFLIGHT));
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        try {
+            translate(new Request(name, address, step.from(), step.to()));
+        } catch (IOException e) {
+            throw new StepFailedException(
+                    "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
+        }
+    }
+
+    private void translate(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        switch (request.command()) {
+            case CHECK_NODE -> control.checkNode(request);
+            case BACKUP_DATABASE -> control.dumpDatabase(request);
+            case SCHEMA -> applySchema(request);
+            case PROVE_NACOS2 -> control.prove(request);
+            case BACKUP_RUNNING ->
+                    control.backUp(
+                            request,
+                            context.file().hasMembers() ? ServerRole.NACOS1 : ServerRole.OLD);
+            case STOP_NACOS1 -> control.stop(request, ServerRole.NACOS1);
+            case STOP_CATAMARAN -> control.stop(request, ServerRole.MEMBER);
+            case STOP_NACOS2 -> control.stop(request, ServerRole.NACOS2);
+            case STOP_OLD -> control.stop(request, ServerRole.OLD);
+            case STOP_NEW -> control.stop(request, ServerRole.NEW);
+            case STOP_SAME -> control.stop(request, ServerRole.SAME);
+            case PREPARE_CATAMARAN -> {
+                // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
+                if (control.savedSettings(request.address()).stream()
+                        .allMatch(old -> old.version().startsWith("1.3."))) {
+                    change(request, DataChange.FOR_CATAMARAN);
+                }
+            }
+            case PREPARE_NACOS2 -> change(request, DataChange.REBUILD_LOGS);
+            case PREPARE_RETURN -> change(request, DataChange.BACK_FROM_NACOS2);
+            case PACK_RECORDS -> change(request, DataChange.PACK);
+            case UNPACK_RECORDS -> change(request, DataChange.UNPACK);
+            case PREPARE_NACOS1 -> change(request, DataChange.FOR_NACOS1);
+            case PREPARE_NEW -> change(request, DataChange.SET_ASIDE);
+            case RETURN_DERBY -> change(request, DataChange.RETURN_DERBY);
+            case START_COMPANION -> start(request, ServerRole.COMPANION);
+            case START_NACOS1 -> start(request, ServerRole.NACOS1);
+            case START_CATAMARAN -> start(request, ServerRole.MEMBER);
+            case START_NACOS2 -> start(request, ServerRole.NACOS2);
+            case START_NEW -> start(request, ServerRole.NEW);
+            case START_SAME -> start(request, ServerRole.SAME);
+            case START_OLD -> {
+                change(request, DataChange.PUT_BACK);
+                start(request, ServerRole.OLD);
+            }
+            case STOP_COMPANION -> {
+                control.finish(request);
+                control.stop(request, ServerRole.COMPANION);
+            }
+            case HAND_BACK -> control.finish(request);
+            case BACKUP_HOME, BEFORE_NODE, AFTER_NODE ->
+                    new ProcessRunner(context.file(), context.directory(), context.job())
+                            .run(request.command(), request.address());
+        }
+    }
+
+    private void applySchema(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        MemberVersion target = NacosReleases.version(control.target());
+        String to = "--to=" + NacosReleases.schemaVersion(target);
+        control.applySchema(
+                request,
+                NacosReleases.isNacos3(target) ? List.of(to, "--sync-copies") : List.of(to));
+    }
+
+    private void change(Request request, DataChange change)
+            throws IOException, StepFailedException, InterruptedException {
+        List<String> options = new ArrayList<>();
+        if (!request.to().isEmpty()) {
+            options.add("--release=" + request.to());
+        }
+        Optional<Path> records = Optional.empty();
+        if (change == DataChange.SET_ASIDE && context.file().way() == Way.SINGLE) {
+            // the raft's voter is named by the server's own port, which a container may publish as
+            // another
+            Member node = Member.parse(request.address()).orElseThrow();
+            String port =
+                    control.savedSettings(request.address())
+                            .flatMap(old -> old.properties().get("server.port"))
+                            .orElse(Integer.toString(node.port()));
+            options.add("--address=" + node.host() + ":" + port);
+            records = Optional.of(CommandProcess.carriedFile(context.job()));
+        }
+        control.changeData(request, change, options, records);
+    }
+
+    private void start(Request request, ServerRole server)
+            throws IOException, StepFailedException, InterruptedException {
+        // such a server would expire live instances while it starts, although the checks are paused
+        boolean ignoresPause =
+                context.file().way() != Way.SINGLE
+                        && MemberVersion.parse(request.from())
+                                .filter(NacosReleases::ignoresStoredSwitches)
+                                .isPresent();
+        control.start(request, server, ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : "");
+        started.put(request.command() + " " + request.address(), new Start(request, server));
+    }
+
+    @Override
+    public Optional<String> logIfEnded(CommandName command, String address)
+            throws InterruptedException {
+        Start start = started.get(command + " " + address);
+        try {
+            return start == null
+                    ? Optional.empty()
+                    : control.logIfEnded(start.request(), start.server());
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public PlatformInspector inspector() {
+        return control;
+    }
+}

@@ -1,0 +1,12 @@
+package dev.catamaran.tool.upgrade.platform;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+
+/**
+ * One command for one node.
+ *
+ * @param command names the log file and the messages
+ * @param from the earlier release, by which a platform finds its image or folder; may be empty
+ * @param to the same for the later release
+ */
+public record Request(CommandName command, String address, String from, String to) {}

@@ -1,0 +1,63 @@
+package dev.catamaran.tool.upgrade.platform;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.upgrade.PlatformInspector;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How one platform stops and starts a server, and runs Catamaran beside it. Every call can be
+ * repeated, also by another process. {@link CommandTranslator} decides which calls are made.
+ */
+public interface ServerControl extends PlatformInspector {
+
+    /** The release in the file's target archive or image. */
+    String target() throws IOException, InterruptedException;
+
+    /** The settings that the check has saved of a node, unless they are kept on that node. */
+    Optional<ProcessSettings> savedSettings(String address) throws IOException;
+
+    /** Fails unless Catamaran runs on the node. */
+    default void checkNode(Request request)
+            throws IOException, StepFailedException, InterruptedException {}
+
+    void dumpDatabase(Request request)
+            throws IOException, StepFailedException, InterruptedException;
+
+    /** Runs {@code catamaran schema apply} with the node's settings and these options. */
+    void applySchema(Request request, List<String> options)
+            throws IOException, StepFailedException, InterruptedException;
+
+    /** Starts the target with the node's settings, apart from the cluster, and tests it. */
+    void prove(Request request) throws IOException, StepFailedException, InterruptedException;
+
+    /** Backs up a server that is about to be stopped. */
+    void backUp(Request request, ServerRole server)
+            throws IOException, StepFailedException, InterruptedException;
+
+    void stop(Request request, ServerRole server)
+            throws IOException, StepFailedException, InterruptedException;
+
+    /** Runs the change beside the stopped server. The input is an export of its records. */
+    void changeData(Request request, DataChange change, List<String> options, Optional<Path> input)
+            throws IOException, StepFailedException, InterruptedException;
+
+    /**
+     * Starts a server.
+     *
+     * @param variable a NAME=VALUE for this start alone, or empty. A container gets none, since it
+     *     would keep it
+     */
+    void start(Request request, ServerRole server, String variable)
+            throws IOException, StepFailedException, InterruptedException;
+
+    /** Hands the servers back to the operator, after an upgrade or a rollback. */
+    default void finish(Request request) throws IOException, InterruptedException {}
+
+    /** The end of a started server's log, if its process has ended. */
+    Optional<String> logIfEnded(Request request, ServerRole server)
+            throws IOException, InterruptedException;
+}
