@@ -4,6 +4,10 @@ set -eu
 # dash does not pass on variables with a dot in their name, which Nacos's settings may have
 dotted=$(tr '\n\0' ' \n' 2>/dev/null <"/proc/$$/environ" | grep -a '^[^=]*\.[^=]*=') || true
 [ -z "$dotted" ] || export CATAMARAN_DOTTED_VARIABLES="$dotted"
+# these may hold flags of the Java 8 of Nacos, with which this Java does not start
+if [ -n "${JAVA_TOOL_OPTIONS:-}${_JAVA_OPTIONS:-}" ] && ! java -XX:+UseSerialGC -version >/dev/null 2>&1; then
+    unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS
+fi
 [ $# -eq 0 ] || exec catamaran "$@"
 set -f
 home=/home/nacos

@@ -6,7 +6,8 @@
 #   kubernetes.sh DIR EXAMPLE CACHE CHECKOUT NACOS_DOCKER NACOS1 NACOS2 JAVA8 JAVA17 MYSQL NACOS_K8S
 #
 # EXAMPLE is quick-start, chart for the Helm chart in DIR/chart, or standalone for that chart with
-# one server on Derby. Each StatefulSet is named nacos.
+# one server on Derby. Each StatefulSet is named nacos. So is the example deployment: one server on
+# MySQL without a claim, with its variables from a ConfigMap.
 # NACOS_K8S has deploy, helm and plugin of nacos-k8s. The other arguments are those of compose.sh.
 # End it with: node.sh down DIR/node
 set -euo pipefail
@@ -133,6 +134,31 @@ start_standalone() {
     run "$here/nacos-users.sh" nacos-cs.default.svc.cluster.local:8848
 }
 
+start_deployment() {
+    local variables=("${VARIABLES[@]}" MODE=standalone SPRING_DATASOURCE_PLATFORM=mysql
+        MYSQL_SERVICE_{HOST=mysql,DB_NAME=nacos_devtest,USER=nacos,PASSWORD=nacos})
+    add_volume server ""
+    run kubectl create configmap nacos "${variables[@]/#/--from-literal=}"
+    cat >"$dir/nacos.yaml" <<END
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: nacos}
+spec:
+  selector: {matchLabels: {app: nacos}}
+  template:
+    metadata: {labels: {app: nacos}}
+    spec:
+      containers:
+        - name: nacos
+          image: localhost/nacos-server:$(version "$nacos1")
+          envFrom: [{configMapRef: {name: nacos}}]
+          resources: {limits: {memory: 2Gi}}
+END
+    run kubectl apply -f "$dir/nacos.yaml"
+    run kubectl expose deployment nacos --port=8848
+    wait_for Nacos run curl -fsm 5 http://nacos.default.svc.cluster.local:8848/nacos/v1/console/health/readiness
+}
+
 mkdir -p "$dir"
 [[ $(version "$nacos1") = 1.* ]] || VARIABLES+=("${KEYS[@]}")
 VARIABLES[4]+=${CATAMARAN_IT_JAVA_OPTIONS:+ $CATAMARAN_IT_JAVA_OPTIONS}
@@ -145,7 +171,7 @@ rm "$dir/images.tar"
 [ "$example" = standalone ] || start_database
 add_volume driver ""
 "start_${example//-/_}"
-[ "$example" != standalone ] || exit 0
+[[ $example != @(standalone|deployment) ]] || exit 0
 for n in 0 1 2; do
     wait_for "nacos-$n" run kubectl exec "nacos-$n" -- curl -fsm 5 http://127.0.0.1:8848/nacos/v1/console/health/readiness
     # a new cluster of 1.4 changes its raft, while a late server misses writes

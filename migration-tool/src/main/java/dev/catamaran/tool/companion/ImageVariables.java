@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -39,6 +40,11 @@ public final class ImageVariables {
                     Map.entry("db.user.0", "MYSQL_SERVICE_USER"),
                     Map.entry("db.password.0", "MYSQL_SERVICE_PASSWORD"),
                     Map.entry(NacosProperties.LOGINS, "NACOS_AUTH_ENABLE"),
+                    Map.entry(AUTH + "caching.enabled", "NACOS_AUTH_CACHE_ENABLE"),
+                    Map.entry(
+                            CompanionSettings.TRUST_AGENT,
+                            "NACOS_AUTH_USER_AGENT_AUTH_WHITE_ENABLE"),
+                    Map.entry("server.tomcat.accesslog.enabled", "TOMCAT_ACCESSLOG_ENABLED"),
                     Map.entry(AUTH + "system.type", "NACOS_AUTH_SYSTEM_TYPE"),
                     Map.entry(CompanionSettings.SECRET, "NACOS_AUTH_TOKEN"),
                     Map.entry(CompanionSettings.EXPIRY, "NACOS_AUTH_TOKEN_EXPIRE_SECONDS"),
@@ -66,17 +72,20 @@ public final class ImageVariables {
     private final ProcessSettings process;
     private final NacosProperties old;
     private final CompanionSettings derived;
+    private final MountedSettings mounted;
     private final boolean nacos3;
     private final boolean ignoresStoredSwitches;
     private final boolean standalone;
     private final Optional<String> seed;
 
     public ImageVariables(ProcessSettings process) {
-        this(process, "2.x", Optional.empty());
+        this(process, "2.x", Optional.empty(), List.of());
     }
 
-    /** For the image of this release. */
-    public ImageVariables(ProcessSettings process, String release, Optional<String> seed) {
+    /** For the image of this release, in a container with these mount points. */
+    public ImageVariables(
+            ProcessSettings process, String release, Optional<String> seed, List<String> mounts) {
+        this.mounted = new MountedSettings(process, mounts);
         this.seed = seed;
         this.nacos3 = MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
         this.ignoresStoredSwitches =
@@ -111,11 +120,27 @@ public final class ImageVariables {
         if (ignoresStoredSwitches) {
             settings.put(SuccessorSettings.APPLY_STORED_SWITCHES, "true");
         }
-        SortedMap<String, String> variables = variables(settings);
+        SortedMap<String, String> variables = variables(settings, true);
         if (standalone) {
             variables.put("NACOS_SERVER_IP", SuccessorSettings.STANDALONE_IP);
         }
         return variables;
+    }
+
+    /** What the operator must know about mounted files, given the result of {@link #nacos2}. */
+    public Optional<String> mountedFilesNote(Map<String, String> nacos2) {
+        String json = nacos2.getOrDefault("SPRING_APPLICATION_JSON", "{}");
+        return mounted.note(
+                JsonMapper.shared()
+                        .readValue(json, new TypeReference<TreeMap<String, String>>() {}));
+    }
+
+    /** The variables of a companion or a trial that listens at another port than the node. */
+    public static Map<String, String> atPort(Map<String, String> variables, int port) {
+        Map<String, String> moved = new TreeMap<>(variables);
+        moved.put("NACOS_APPLICATION_PORT", Integer.toString(port));
+        moved.put("NACOS_SERVERS", LOOPBACK + ":" + port);
+        return moved;
     }
 
     /** For a Nacos 2.x in config mode that is a cluster of itself. */
@@ -159,7 +184,7 @@ public final class ImageVariables {
     private SortedMap<String, String> alone(SortedMap<String, String> settings) {
         settings.remove("server.address");
         settings.put("nacos.core.member.lookup.type", "file");
-        SortedMap<String, String> variables = variables(settings);
+        SortedMap<String, String> variables = variables(settings, false);
         variables.put("NACOS_SERVER_IP", LOOPBACK);
         variables.put("NACOS_SERVERS", LOOPBACK + ":" + port());
         variables.put("MEMBER_LIST", "");
@@ -170,7 +195,9 @@ public final class ImageVariables {
         return old.get("server.port").orElse(Integer.toString(Member.DEFAULT_PORT));
     }
 
-    private SortedMap<String, String> variables(SortedMap<String, String> settings) {
+    /** Only the container that takes the old one's place is sure to have all its mounts. */
+    private SortedMap<String, String> variables(
+            SortedMap<String, String> settings, boolean hasAllMounts) {
         SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
         settings.put("server.port", port());
         // a mounted file of an earlier release stays in force, and has an empty value that later
@@ -184,6 +211,9 @@ public final class ImageVariables {
         if (nacos3) {
             Nacos3Settings.convert(settings, derived.carried().properties(), seed);
         }
+        mounted.addImports(settings);
+        Map<String, String> references =
+                hasAllMounts ? mounted.removeFrom(settings, nacos3) : Map.of();
         VARIABLE_OF_KEY.forEach(
                 (key, variable) ->
                         Optional.ofNullable(settings.replace(key, "${" + variable + "}"))
@@ -196,6 +226,10 @@ public final class ImageVariables {
             settings.put(
                     "db.url.0",
                     "jdbc:mysql://${%s}:${%s}/${%s}?${%s}".formatted(URL_PARTS.toArray()));
+        }
+        settings.putAll(references);
+        if (standalone) {
+            variables.put("MODE", "standalone");
         }
         variables.put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));
         for (String flag : process.command().flags()) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -100,6 +101,10 @@ public final class RunningServer {
         String version = jar.map(read -> read.version().toString()).orElse("");
         try {
             List<SettingsFile> files = new ArrayList<>();
+            Optional<SettingsFile> inline =
+                    version.matches("[23]\\..*") && environment.containsKey(INLINE)
+                            ? Optional.of(inline(environment.remove(INLINE)))
+                            : Optional.empty();
             // twice, because a file can name the profiles whose files are loaded too
             for (int pass = 0; pass < 2; pass++) {
                 NacosProperties known =
@@ -107,11 +112,17 @@ public final class RunningServer {
                 List<Path> paths = new ArrayList<>();
                 paths.add(home.toAbsolutePath().resolve("conf/application.properties"));
                 ProcessSettings.locations(known).forEach(at -> paths.add(directory.resolve(at)));
+                inline.map(json -> json.entries().get(MountedSettings.IMPORT)).stream()
+                        .flatMap(imports -> Stream.of(imports.split(",")))
+                        .forEach(
+                                at ->
+                                        paths.add(
+                                                directory.resolve(
+                                                        at.replaceFirst(
+                                                                "^(optional:)?file:", ""))));
                 files = files(jar, root, paths, started.plusSeconds(START_SLACK_SECONDS));
             }
-            if (version.matches("[23]\\..*") && environment.containsKey(INLINE)) {
-                files.add(inline(environment.remove(INLINE)));
-            }
+            inline.ifPresent(files::add);
             return ProcessSettings.of(version, files, command, environment);
         } catch (SchemaException | NacosProperties.UnresolvedException unreadable) {
             throw new Refusal(String.valueOf(unreadable.getMessage()));

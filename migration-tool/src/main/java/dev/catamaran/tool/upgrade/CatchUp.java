@@ -78,9 +78,15 @@ record CatchUp(Observer observer, Gate gate, String node) {
      * comparison shows an edit of an ephemeral instance's metadata.
      */
     void refreshLists() {
+        refreshLists(observer, node);
+    }
+
+    static void refreshLists(Observer observer, String node) {
         try {
             if (observer.cluster().node(node).runsNacos2OrLater()) {
-                client().rebuildLists(
+                observer.cluster()
+                        .restarts()
+                        .rebuildLists(
                                 node,
                                 observer.cluster()
                                         .inventory(node)

@@ -60,12 +60,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         }
         if (healthy) {
             boolean readable = inventory.isPresent();
-            observer
-                    .poll(
-                            "equal records",
-                            limit,
-                            observer.agreement(Baseline.EMPTY, reading -> List.of()))
-                    .stream()
+            differences(limit).stream()
                     .findFirst()
                     .ifPresent(
                             problem ->
@@ -129,6 +124,22 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                 : result.and(
                         new SwapCheck(observer, limit, accepted)
                                 .run(cluster, inventory.filter(read -> healthy), result));
+    }
+
+    /**
+     * A server of 2.x can show old weights from its last start on, although it stores the right
+     * ones.
+     */
+    private List<String> differences(Duration limit)
+            throws StepFailedException, InterruptedException {
+        Observer.Check agreement = observer.agreement(Baseline.EMPTY, reading -> List.of());
+        List<String> found = observer.poll("equal records", limit, agreement);
+        if (found.isEmpty() || observer.file().way() != Way.ROLLING) {
+            return found;
+        }
+        observer.log().accept("  the servers differ; having them refresh their cached lists");
+        observer.file().addresses().forEach(node -> CatchUp.refreshLists(observer, node));
+        return observer.poll("equal records", limit, agreement);
     }
 
     private List<String> defaultPasswordNote() {

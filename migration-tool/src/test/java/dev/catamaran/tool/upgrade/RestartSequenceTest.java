@@ -342,4 +342,11 @@ class RestartSequenceTest {
         run.upgrade();
         assertThat(run.restart().message()).contains("an upgrade of this cluster has not ended");
     }
+
+    @Test
+    void aListThatIsStaleBeforeTheRollIsRefreshedAndNotRefused() {
+        cluster.restarts.staleLists.put(cluster.leader.address, RegistryTable.EMPTY);
+
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "a stale list");
+    }
 }

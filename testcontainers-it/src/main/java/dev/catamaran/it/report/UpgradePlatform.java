@@ -7,7 +7,8 @@ public enum UpgradePlatform {
     HOSTS("hosts"),
     COMPOSE("Compose"),
     KUBERNETES("Kubernetes"),
-    OWN_COMMANDS("own commands");
+    OWN_COMMANDS("own commands"),
+    DOCKER("docker run");
 
     private final String title;
 

@@ -10,6 +10,7 @@ import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -155,6 +156,59 @@ class KubernetesUpgradeIT {
                                     "--nacos2-image=" + run.nacos2Image());
                 },
                 KubernetesUpgradeIT::saveLogs);
+    }
+
+    @Test
+    @Upgrades(value = "single, 2.0.3 to 2.5", on = UpgradePlatform.KUBERNETES)
+    void deploymentWithoutAClaim() throws IOException {
+        Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
+        ContainerRun.play(
+                "kubernetes-deployment",
+                "2.0.3",
+                PROGRAMS,
+                run -> {
+                    String server = "nacos.default.svc.cluster.local:8848";
+                    String[] options = {
+                        "--deployment=nacos",
+                        "--image=" + CATAMARAN_IMAGE,
+                        "--nacos2-image=" + run.nacos2Image()
+                    };
+                    start(run, "deployment", manifests);
+                    run.driver.init(options);
+                    refuseALostImageAndATightQuota(run);
+                    Files.delete(run.driver.folder().resolve(FILE));
+                    run.connect(List.of(server));
+                    new SingleServerScenario(run, server, "2.0.3").play(options);
+                    run.driver.expect(
+                            0, "upgrade", "cleanup", FILE, "--backups", "--old-release", "--yes");
+                    run.note("a restart, after an edit of the operator's ConfigMap");
+                    run.node.shell(
+                            """
+                            kubectl patch configmap nacos -p '{"data":{"JVM_XMX":"640m"}}'
+                            kubectl delete pod -l app=nacos --grace-period=3
+                            kubectl wait pod -l app=nacos --for=condition=Ready --timeout=5m
+                            kubectl exec deployment/nacos -- grep -qa Xmx640m /proc/1/cmdline
+                            """);
+                    run.audit();
+                    run.assertNothingLost();
+                },
+                KubernetesUpgradeIT::saveLogs);
+    }
+
+    /** The quota has room for the server, the driver and its probe, but not for the trial. */
+    private static void refuseALostImageAndATightQuota(ContainerRun run) throws IOException {
+        String before = run.node.shell(PODS + " -l app=nacos");
+        String rename =
+                "ctr -n k8s.io images tag localhost/nacos-server:%s localhost/nacos-server:%s; ctr"
+                        + " -n k8s.io images rm localhost/nacos-server:%1$s";
+        run.node.shell(
+                rename.formatted("2.0.3", "hidden")
+                        + "; kubectl create quota tight --hard=limits.memory=5Gi");
+        run.softly
+                .assertThat(run.driver.expect(3, "upgrade", FILE, "--yes").text())
+                .contains("nacos-server:2.0.3", "raise it to 6144Mi");
+        run.softly.assertThat(run.node.shell(PODS + " -l app=nacos")).isEqualTo(before);
+        run.node.shell(rename.formatted("hidden", "2.0.3") + "; kubectl delete quota tight");
     }
 
     private static List<String> pods(String service) {

@@ -2,9 +2,10 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.hosts.HostsCleanup;
-import dev.catamaran.tool.upgrade.hosts.HostsCleanup.Kind;
-import dev.catamaran.tool.upgrade.hosts.HostsCleanup.Leftover;
+import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.Cleanup.Kind;
+import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,11 +20,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Removes what an upgrade has left on the hosts. */
+/** Removes what an upgrade has left behind. */
 @Command(
         name = "cleanup",
         description = {
-            "Lists what an upgrade has left on the hosts, asks, and removes it.",
+            "Lists what an upgrade has left behind, asks, and removes it.",
             "",
             "It removes Catamaran's programs, its units and the saved secrets, but nothing that a"
                 + " running server uses. The job must have ended, and every Nacos server must run."
@@ -64,7 +65,13 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
                     spec.commandLine(), "cleanup has nothing to accept. Leave out --accept");
         }
         try (UpgradeOptions.Session session = options.open(spec)) {
-            HostsCleanup cleanup = new HostsCleanup(session.file(), session.directory());
+            if (session.file().deployment().isEmpty()) {
+                return session.printer()
+                        .refusal(
+                                "cleanup cannot know what your own commands have left. Remove that"
+                                        + " by hand");
+            }
+            Cleanup cleanup = session.cleanup();
             List<Leftover> found;
             try {
                 requireEnded(session);
@@ -77,10 +84,9 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
     }
 
     private static void requireEnded(UpgradeOptions.Session session) throws IOException {
-        if (session.file().hosts().isEmpty()) {
-            throw new IOException(
-                    "cleanup serves only the platform hosts. The job's report names what remains"
-                            + " elsewhere");
+        if (JobLauncher.isNeeded(session.file())) {
+            // the servers are out of reach, so the list tells by the objects of Kubernetes
+            return;
         }
         for (String address : session.file().addresses()) {
             Optional<String> job = session.cluster().read(address, Canary.LOCK);
@@ -94,7 +100,7 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
     }
 
-    private int clean(HostsCleanup cleanup, List<Leftover> found, UpgradePrinter printer)
+    private int clean(Cleanup cleanup, List<Leftover> found, UpgradePrinter printer)
             throws IOException, InterruptedException {
         Set<Kind> kinds = EnumSet.of(Kind.UNITS, Kind.PROGRAMS, Kind.SECRETS);
         if (backups) {
@@ -102,6 +108,9 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
         if (oldRelease) {
             kinds.add(Kind.OLD_RELEASE);
+        }
+        if (backups && oldRelease) {
+            kinds.add(Kind.WAY_BACK);
         }
         List<Leftover> chosen = found.stream().filter(one -> one.isRemovable(kinds)).toList();
         found.forEach(one -> printer.relay(describe(one, chosen.contains(one))));
@@ -141,7 +150,12 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
 
     private static String describe(Leftover one, boolean chosen) {
         String kind = one.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        String why = one.inUse() ? " (in use)" : " (--" + kind + " removes it)";
+        String why =
+                one.inUse()
+                        ? " (in use)"
+                        : " (--"
+                                + kind.replace("way-back", "backups --old-release")
+                                + " removes it)";
         return "%-6s %s %-11s %5d MB  %s%s"
                 .formatted(
                         chosen ? "remove" : "keep",

@@ -13,6 +13,8 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.compose.ComposeInit;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.NewFile;
+import dev.catamaran.tool.upgrade.docker.DockerInit;
+import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -53,6 +55,9 @@ import picocli.CommandLine.Spec;
             "With --ssh it finds each server's home, user, Java and unit, and the file needs no"
                     + " commands. Without it, the file has example commands that you adapt.",
             "",
+            "For containers of docker run, give the two images and --container, or --member with"
+                    + " --ssh for other machines.",
+            "",
             "The target is 2.3 to 2.5 for a cluster of 1.x, 2.5 for a single server or a cluster of"
                     + " 2.0 to 2.4, and 3.x for a cluster of 2.5."
         },
@@ -61,6 +66,8 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
             "      --nacos2 nacos-server-2.5.1.tar.gz",
+            "  catamaran upgrade init --container nacos --image catamaran:0.2.0 \\",
+            "      --nacos2-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --statefulset nacos --image catamaran:0.2.0 \\",
             "      --nacos2-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
@@ -149,8 +156,22 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--namespace",
             paramLabel = "NAME",
-            description = "With --statefulset: its namespace; default that of the context.")
+            description =
+                    "With --statefulset or --deployment: its namespace; default that of the"
+                            + " context.")
     private @Nullable String namespace;
+
+    @Option(
+            names = "--deployment",
+            paramLabel = "NAME",
+            description = "The Deployment of a single server, in the current context of kubectl.")
+    private @Nullable String deployment;
+
+    @Option(
+            names = "--container",
+            paramLabel = "NAME",
+            description = "The container of any server, as docker ps names it.")
+    private @Nullable String container;
 
     @Mixin private AdminLogin login;
 
@@ -164,8 +185,17 @@ final class UpgradeInitCommand implements Callable<Integer> {
         }
         boolean inContainers =
                 !composeFiles.isEmpty()
-                        || Stream.of(statefulSet, namespace, image, nacos2Image)
+                        || Stream.of(
+                                        statefulSet,
+                                        deployment,
+                                        container,
+                                        namespace,
+                                        image,
+                                        nacos2Image)
                                 .anyMatch(Objects::nonNull);
+        if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
+            throw wrong("--ssh takes a user's name alone; the hosts come from the member list");
+        }
         NewFile file;
         try {
             file = NewFile.of(inContainers ? containers() : hosts(findings), findings);
@@ -195,9 +225,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                 || (ssh == null ? sshConfig != null : example != null)) {
             throw wrong("Give --ssh USER and --nacos2 ARCHIVE together, or else --for KIND");
         }
-        if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
-            throw wrong("--ssh takes a user's name alone; the hosts come from the member list");
-        }
+
         ServerAddress address = MemberOptions.address(member, spec);
         Credentials credentials = login.credentials(spec);
 
@@ -225,31 +253,39 @@ final class UpgradeInitCommand implements Callable<Integer> {
     }
 
     private NewFile.Source containers() {
-        boolean forHosts =
-                !member.isEmpty()
-                        || example != null
-                        || ssh != null
-                        || nacos2 != null
-                        || sshConfig != null;
-        boolean kubernetes = statefulSet != null || namespace != null;
-        if (forHosts
-                || composeFiles.isEmpty() != kubernetes
+        boolean docker = !member.isEmpty() || container != null || ssh != null || sshConfig != null;
+        String workload = statefulSet != null ? statefulSet : deployment;
+        long kinds =
+                Stream.of(docker, !composeFiles.isEmpty(), statefulSet != null, deployment != null)
+                        .filter(given -> given)
+                        .count();
+        if (kinds != 1
+                || example != null
+                || nacos2 != null
                 || image == null
-                || nacos2Image == null) {
+                || nacos2Image == null
+                || (namespace != null && workload == null)) {
             throw wrong(
-                    "For containers give --image, --nacos2-image and either --compose or"
-                            + " --statefulset, without --member, --for, --ssh or --nacos2");
+                    "For containers give --image, --nacos2-image and one of --container, --member,"
+                        + " --compose, --statefulset and --deployment, without --for or --nacos2");
         }
-        if (kubernetes) {
-            if (statefulSet == null
-                    || !statefulSet.matches(Kubernetes.NAME)
+        if (docker) {
+            return docker(image, nacos2Image);
+        }
+        if (workload != null) {
+            if (!workload.matches(Kubernetes.NAME)
                     || (namespace != null && !namespace.matches(Kubernetes.NAME))) {
                 throw wrong(
-                        "Give --statefulset and --namespace a name as kubectl get statefulsets -A"
+                        "Give --statefulset, --deployment and --namespace a name as kubectl get -A"
                                 + " shows it");
             }
             return new KubernetesInit(
-                    statefulSet, Optional.ofNullable(namespace), image, nacos2Image, via);
+                    workload,
+                    deployment != null,
+                    Optional.ofNullable(namespace),
+                    image,
+                    nacos2Image,
+                    via);
         }
         for (Path file : composeFiles) {
             if (!Files.isRegularFile(file)) {
@@ -261,6 +297,32 @@ final class UpgradeInitCommand implements Callable<Integer> {
                 composeFiles.stream().map(one -> one.toAbsolutePath().normalize()).toList();
         return new ComposeInit(
                 DockerEngine.local(CommandProcess.WITHOUT_JOB), files, image, nacos2Image, via);
+    }
+
+    private NewFile.Source docker(String catamaranImage, String targetImage) {
+        Optional<Member> server =
+                member.isEmpty()
+                        ? Optional.empty()
+                        : Member.parse(
+                                        URI.create(MemberOptions.address(member, spec).root())
+                                                .getAuthority())
+                                .filter(UpgradeInitCommand::isPlain);
+        if ((server.isEmpty() && (ssh != null || container == null))
+                || (ssh == null && sshConfig != null)) {
+            throw wrong("For containers on other machines, give --member HOST:PORT and --ssh USER");
+        }
+        if (container != null && !container.matches(Compose.NAME)) {
+            throw wrong("Give --container a name as docker ps shows it");
+        }
+        return new DockerInit(
+                CommandProcess.WITHOUT_JOB,
+                server,
+                Objects.requireNonNullElse(container, ""),
+                Objects.requireNonNullElse(ssh, ""),
+                Optional.ofNullable(sshConfig),
+                catamaranImage,
+                targetImage,
+                via);
     }
 
     private ParameterException wrong(String message) {

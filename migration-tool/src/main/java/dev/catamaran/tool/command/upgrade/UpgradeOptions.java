@@ -7,8 +7,10 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.compose.ComposePlatform;
+import dev.catamaran.tool.upgrade.docker.DockerPlatform;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Deployment;
+import dev.catamaran.tool.upgrade.file.DockerRun;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -21,6 +23,7 @@ import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.ProcessRunner;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
@@ -95,6 +98,9 @@ final class UpgradeOptions {
             if (deployment instanceof Compose) {
                 return new ComposePlatform(context);
             }
+            if (deployment instanceof DockerRun) {
+                return new DockerPlatform(context);
+            }
             return deployment instanceof Kubernetes
                     ? new KubernetesPlatform(context)
                     : new HostsPlatform(context);
@@ -109,6 +115,10 @@ final class UpgradeOptions {
                     new TrialClient(admin, trialComparesContent),
                     Ticker.SYSTEM,
                     printer::progress);
+        }
+
+        Cleanup cleanup() {
+            return control(context(directory())).cleanup();
         }
 
         /** The platform before a job exists; a check keeps no output. */

@@ -4,6 +4,8 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
+import dev.catamaran.tool.upgrade.container.EnginePlatform;
+import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
@@ -11,7 +13,9 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** Checks a Compose project and its containers. */
@@ -20,6 +24,7 @@ final class ComposeCheck extends EngineCheck {
     private final Compose compose;
     private final ComposeModel model;
     private final List<Container> containers;
+    private final Map<String, Container> checked = new HashMap<>();
 
     ComposeCheck(DockerEngine engine, Compose compose, ComposeModel model)
             throws IOException, InterruptedException {
@@ -32,7 +37,24 @@ final class ComposeCheck extends EngineCheck {
 
     @Override
     protected void save(SavedFiles saved) throws IOException, InterruptedException {
-        saved.write(Workspace.MODEL, model.toJson());
+        ComposeModel pinned = model;
+        for (String service : compose.services().values()) {
+            if (ImageName.floats(image(model, service))) {
+                Container old = checked.get(service);
+                // a server that was replaced already has been pinned by an earlier check
+                String tag =
+                        old != null
+                                ? engine.pinImage(old)
+                                : image(ComposeModel.parse(saved.read(Workspace.MODEL)), service);
+                pinned = pinned.withImage(service, tag, Map.of());
+                notes.add("The running image is kept as " + tag + ", for the way back.");
+            }
+        }
+        saved.write(Workspace.MODEL, pinned.toJson());
+    }
+
+    private static String image(ComposeModel model, String service) {
+        return model.service(service).path("image").asString("");
     }
 
     @Override
@@ -41,7 +63,10 @@ final class ComposeCheck extends EngineCheck {
         String image = model.service(service).path("image").asString("");
         return containers.stream()
                 .filter(one -> one.serves(compose.project(), service))
-                .allMatch(one -> one.imageName().equals(image));
+                .allMatch(
+                        one ->
+                                one.imageName().equals(image)
+                                        || one.imageName().equals(one.pinnedImage()));
     }
 
     @Override
@@ -67,6 +92,7 @@ final class ComposeCheck extends EngineCheck {
             return;
         }
         Container container = own.get(0);
+        checked.put(service, container);
         Member member = Workspace.member(address);
         String image = model.service(service).path("image").asString("");
         findings.addAll(ComposeFindings.ofNode(model, member, container, engine.imageId(image)));
@@ -110,7 +136,11 @@ final class ComposeCheck extends EngineCheck {
 
     /** The driver's own services must not take the place of the operator's. */
     @Override
-    protected void helpers(UpgradeFile file) {
+    protected void helpers(UpgradeFile file) throws IOException, InterruptedException {
+        if (compose.services().values().stream().anyMatch(model::usesHostNetwork)) {
+            requireFreePorts(
+                    engine, "the trial start", EnginePlatform.trialPort(file.addresses().stream()));
+        }
         Member firstNode = Workspace.member(file.addresses().get(0));
         List<String> names = new ArrayList<>(List.of(Workspace.TRIAL, Workspace.TOOL));
         for (Node node : file.companion().stream().toList()) {

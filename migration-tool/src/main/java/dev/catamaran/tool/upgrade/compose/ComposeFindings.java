@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.compose;
 
 import static dev.catamaran.tool.upgrade.compose.ComposeModel.DATA;
-import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Decides from a service and its container what would stop the upgrade. Pure. */
@@ -21,14 +20,7 @@ final class ComposeFindings {
 
     /** Keys with which a service starts otherwise than the images expect. */
     private static final List<String> UNSUPPORTED_KEYS =
-            List.of("entrypoint", "command", "network_mode", "read_only", "volumes_from");
-
-    /** Mounts that would hide the next image's programs, or hold a part of the records. */
-    private static final Pattern UNSUPPORTED_MOUNT =
-            Pattern.compile(
-                    "/home|/opt|"
-                            + HOME
-                            + "(/conf|/(bin|target|plugins/peer-finder)(/.*)?|/data/.+)?");
+            List.of("entrypoint", "command", "read_only", "volumes_from");
 
     private final ComposeModel model;
     private final Member address;
@@ -65,19 +57,26 @@ final class ComposeFindings {
                         Finding.OTHER_WAYS);
             }
         }
-        if (!container.json().at("/Config/User").asString("").matches("|(root|0)(:.*)?")) {
+        if (!definition.path("network_mode").asString("").matches("|host|bridge")) {
+            add(
+                    "unsupported",
+                    "the service %s sets network_mode".formatted(service),
+                    Finding.OTHER_WAYS);
+        }
+        if (!container.runsAsRoot()) {
             add(
                     "unsupported",
                     service + " does not run as root, as the images do",
                     Finding.OTHER_WAYS);
         }
         for (String mount : model.mounts(service)) {
-            if (UNSUPPORTED_MOUNT.matcher(mount).matches()) {
+            if (MountPoints.isUnsupported(mount) || mount.contains("/plugins/peer-finder")) {
                 add(
                         "unsupported",
                         "the service %s mounts %s, which the next images cannot share"
                                 .formatted(service, mount),
-                        "mount only data, logs and single files, or " + Finding.OTHER_WAYS);
+                        "mount only data, logs, conf, plugins and single files, or "
+                                + Finding.OTHER_WAYS);
             }
         }
         if (definition.path("volumes").valueStream().anyMatch(ComposeFindings::isDataInMemory)
@@ -115,13 +114,8 @@ final class ComposeFindings {
                 ("give the running image a tag (docker tag %.19s NAME:VERSION), and write that as"
                                 + " image in the Compose file; no restart is needed")
                         .formatted(container.imageId());
-        if (ImageName.floats(image)) {
-            add(
-                    "floating-image",
-                    "the image of %s is '%s', so a rollback could start another release"
-                            .formatted(service, image),
-                    remedy);
-        } else if (!imageId.equals(Optional.of(container.imageId()))) {
+        // a floating tag is pinned for the way back
+        if (!ImageName.floats(image) && !imageId.equals(Optional.of(container.imageId()))) {
             add("file-differs", "%s does not run the image %s".formatted(service, image), remedy);
         }
     }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.compose;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.NewFile;
@@ -36,7 +37,7 @@ public record ComposeInit(
 
     @Override
     public String text(List<Finding> findings) throws IOException, InterruptedException {
-        engine.requireLocal();
+        engine.requireUsable();
         List<Container> all = engine.containers();
         ComposeModel model = ComposeModel.resolve(engine, project(all), files);
         List<Container> running =
@@ -128,6 +129,20 @@ public record ComposeInit(
                                     .getOrDefault("NACOS_APPLICATION_PORT", "8848"),
                     service);
         }
+        Optional<Container> ownBuild =
+                running.stream()
+                        .filter(
+                                one ->
+                                        (one.name() + one.imageName())
+                                                        .matches(".*(nacos|register).*")
+                                                && !one.imageName().contains("mysql"))
+                        .findFirst();
+        if (ownBuild.isPresent()
+                && lists.isEmpty()
+                && running.stream().noneMatch(one -> one.variables().containsKey("MODE"))) {
+            findings.add(ContainerSettings.ownBuild("", "the container " + ownBuild.get()));
+            return Map.of();
+        }
         if (lists.size() != 1 || lists.get(0).size() < 3) {
             findings.add(
                     new Finding(
@@ -138,7 +153,8 @@ public record ComposeInit(
                                     : "no running container of the project %s lists three or more servers in NACOS_SERVERS"
                                             .formatted(project),
                             "name the Compose file of one running cluster, or of one server with"
-                                    + " MODE=standalone"));
+                                + " MODE=standalone. Else name a container with catamaran upgrade"
+                                + " init --container"));
             return Map.of();
         }
         Map<String, String> services = new LinkedHashMap<>();
@@ -148,7 +164,11 @@ public record ComposeInit(
                     member.flatMap(
                             one ->
                                     running.stream()
-                                            .filter(other -> other.hosts().contains(one.host()))
+                                            .filter(
+                                                    other ->
+                                                            !other.usesHostNetwork()
+                                                                    && other.hosts()
+                                                                            .contains(one.host()))
                                             .findFirst());
             if (container.isPresent()) {
                 services.put(member.orElseThrow().toString(), container.get().label("service"));
@@ -159,8 +179,8 @@ public record ComposeInit(
                                 "no-container",
                                 "no running container of the project has this name or address",
                                 "start it. If the servers are on several machines or use the"
-                                        + " machine's addresses, "
-                                        + Finding.OTHER_WAYS));
+                                    + " machine's addresses, use catamaran upgrade init --member"
+                                    + " with --image, and for other machines --ssh"));
             }
         }
         return services;

@@ -4,6 +4,8 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.MountPoints;
+import dev.catamaran.tool.upgrade.container.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,12 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.nodes.Tag;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -35,6 +32,7 @@ final class ComposeModel {
             List.of(
                     "environment",
                     "networks",
+                    "network_mode",
                     "volumes",
                     "extra_hosts",
                     "links",
@@ -47,10 +45,6 @@ final class ComposeModel {
                     "platform",
                     "security_opt",
                     "ulimits");
-
-    /** The mounts that a server writes to, and that a helper must therefore not share. */
-    private static final Pattern WRITTEN =
-            Pattern.compile(HOME + "/(data|logs|work|conf/cluster\\.conf)(/.*)?");
 
     private final ObjectNode root;
 
@@ -121,6 +115,10 @@ final class ComposeModel {
                         .path("name")
                         .asString(source)
                         .equals(mount.volume());
+    }
+
+    boolean usesHostNetwork(String service) {
+        return service(service).path("network_mode").asString("").equals("host");
     }
 
     boolean keepsData(String service) {
@@ -228,8 +226,17 @@ final class ComposeModel {
         }
         added.remove("volumes");
         for (JsonNode mount : service(service).path("volumes")) {
-            if (!WRITTEN.matcher(target(mount)).matches()) {
+            if (!MountPoints.isWritten(target(mount))) {
                 added.withArrayProperty("volumes").add(mount.deepCopy());
+            } else if (target(mount).equals(MountPoints.CONF)
+                    && mount.path("type").asString("").equals("bind")) {
+                for (String file : MountPoints.CONF_FILES) {
+                    added.withArrayProperty("volumes")
+                            .addObject()
+                            .put("type", "bind")
+                            .put("source", mount.path("source").asString() + "/" + file)
+                            .put("target", MountPoints.CONF + "/" + file);
+                }
             }
         }
         copy.root.withObjectProperty("services").set(helper, added.put("restart", restart));
@@ -253,12 +260,6 @@ final class ComposeModel {
     }
 
     String toYaml() {
-        DumperOptions options = new DumperOptions();
-        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
-        options.setSplitLines(false);
-        Yaml yaml = new Yaml(options);
-        // Compose takes more forms for numbers than SnakeYAML, such as 0o17; this has them quoted
-        yaml.addImplicitResolver(Tag.INT, Pattern.compile("[-+]?0[oObBxX].*"), "-+0");
-        return yaml.dump(JsonMapper.shared().convertValue(root, Map.class));
+        return YamlText.of(root);
     }
 }

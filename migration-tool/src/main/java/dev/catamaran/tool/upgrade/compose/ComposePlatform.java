@@ -84,7 +84,7 @@ public final class ComposePlatform extends EnginePlatform {
 
     @Override
     protected EngineCheck newCheck() throws IOException, InterruptedException {
-        engine.requireLocal();
+        engine.requireUsable();
         return new ComposeCheck(
                 engine,
                 compose,
@@ -217,7 +217,7 @@ public final class ComposePlatform extends EnginePlatform {
     protected Member startTrial(Request request)
             throws IOException, StepFailedException, InterruptedException {
         up(request, workspace.composeHelpers(name(request.address())), "--detach", Workspace.TRIAL);
-        return new Member(Workspace.TRIAL, Workspace.member(request.address()).port());
+        return new Member(Workspace.TRIAL, workspace.trialPort());
     }
 
     @Override
@@ -249,6 +249,13 @@ public final class ComposePlatform extends EnginePlatform {
                             .formatted(source, workspace.file(Stage.NACOS1));
         } else {
             return List.of(folder);
+        }
+        if (upgraded) {
+            try {
+                next += " " + workspace.writeChanges();
+            } catch (IOException e) {
+                next += " The changes to your own file cannot be written: " + e.getMessage();
+            }
         }
         // the operator must see this even without opening the report
         context.log().accept(next);

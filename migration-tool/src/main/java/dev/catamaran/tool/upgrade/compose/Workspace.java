@@ -1,7 +1,9 @@
 package dev.catamaran.tool.upgrade.compose;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
@@ -124,7 +126,10 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         ContainerSettings settings = saved().settings(service);
         ComposeModel model =
                 model().withHelper(TRIAL, service, "no")
-                        .withImage(TRIAL, compose.nacos2Image(), settings.trial())
+                        .withImage(
+                                TRIAL,
+                                compose.nacos2Image(),
+                                ImageVariables.atPort(settings.trial(), trialPort()))
                         .withHelper(TOOL, service, "no")
                         .withBindMount(TOOL, folder(), MOUNTED, false);
         if (companion.isPresent()) {
@@ -162,5 +167,27 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         return DockerEngine.join(
                 DockerEngine.join(composeHelpers(service), "run", "--rm", "-T", "--no-deps", TOOL),
                 verb);
+    }
+
+    int trialPort() {
+        return EnginePlatform.trialPort(compose.services().keySet().stream());
+    }
+
+    /** Writes the smallest change to the operator's files, and says what to do with it. */
+    String writeChanges() throws IOException {
+        ComposeModel model = model();
+        ComposeChanges changes = new ComposeChanges();
+        for (Map.Entry<String, String> node : compose.services().entrySet()) {
+            String service = node.getValue();
+            changes.add(
+                    service,
+                    compose.nacos2Image(),
+                    model.variables(service),
+                    saved().settings(service).nacos2(),
+                    model.missingGrpcPorts(service, member(node.getKey()).port()),
+                    Optional.of(model.dataVolume(service))
+                            .filter(any -> !model.keepsData(service)));
+        }
+        return changes.write(saved(), "");
     }
 }

@@ -97,6 +97,9 @@ public record Container(JsonNode json) {
 
     /** Its IPv4 addresses; none unless it runs. */
     public List<String> addresses() {
+        if (usesHostNetwork()) {
+            return isRunning() ? List.of("127.0.0.1") : List.of();
+        }
         return json.at("/NetworkSettings/Networks")
                 .valueStream()
                 .map(network -> network.path("IPAddress").asString(""))
@@ -117,5 +120,18 @@ public record Container(JsonNode json) {
     @Override
     public String toString() {
         return name();
+    }
+
+    public boolean usesHostNetwork() {
+        return json.at("/HostConfig/NetworkMode").asString("").equals("host");
+    }
+
+    public boolean runsAsRoot() {
+        return json.at("/Config/User").asString("").matches("|(root|0)(:.*)?");
+    }
+
+    /** The tag that keeps its image for the way back, whatever is pulled or pruned meanwhile. */
+    public String pinnedImage() {
+        return "%s:%.12s".formatted(ImageName.PINNED, imageId().replaceFirst(".*:", ""));
     }
 }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.traffic.Bash;
@@ -22,14 +24,20 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
     }
 
     private Bash bash(String address, String... command) {
-        return Bash.of(platform.engine(address).onHost().apply(List.of(command)));
+        return Bash.of(platform.engine(address).onHost(List.of(command)));
     }
 
     @Override
     public Optional<PacketFilter.Network> network(String address)
             throws IOException, InterruptedException {
-        return running(address)
-                .map(one -> new PacketFilter.Network(bash(address, "bash", "-s"), one.pid()));
+        // the host's network stays while its container is stopped
+        return platform.container(address)
+                .filter(one -> one.isRunning() || one.usesHostNetwork())
+                .map(
+                        one ->
+                                new PacketFilter.Network(
+                                        bash(address, "bash", "-s"),
+                                        one.usesHostNetwork() ? "" : one.pid()));
     }
 
     @Override
@@ -42,7 +50,19 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
         Set<String> peers = new TreeSet<>();
         for (Node server :
                 Stream.concat(file.nodes().stream(), file.companion().stream()).toList()) {
-            running(server.address()).ifPresent(one -> peers.addAll(one.addresses()));
+            Optional<Container> container = running(server.address());
+            container.ifPresent(one -> peers.addAll(one.addresses()));
+            if (!platform.engine(server.address()).isLocal()) {
+                peers.add(
+                        HostNames.resolve(Member.parse(server.address()).orElseThrow().host())
+                                .getHostAddress());
+            }
+            // a call to a published port of the same machine comes from the gateway
+            container.stream()
+                    .flatMap(one -> one.json().at("/NetworkSettings/Networks").valueStream())
+                    .map(network -> network.path("Gateway").asString(""))
+                    .filter(ip -> !ip.isEmpty())
+                    .forEach(peers::add);
         }
         return peers;
     }

@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -55,20 +57,44 @@ public record ContainerSettings(
             throws IOException, InterruptedException {
         try (ContainerCopy copy = ContainerCopy.create()) {
             ProcessSettings process = copy.read(shell, started);
-            return of(process, report(copy, process, address, salt), "2.x", Optional.empty());
+            return of(process, report(copy, process, address, salt), new ImageVariables(process));
         } catch (Refusal | SchemaException | NacosProperties.UnresolvedException unreadable) {
             throw new IOException(unreadable.getMessage(), unreadable);
         }
     }
 
-    /** The same with the variables for the image of this release. */
-    public ContainerSettings forRelease(String release, Optional<String> seed) {
-        return of(process, report, release, seed);
+    /**
+     * The same with the variables for the image of this release, in a container with these mount
+     * points.
+     */
+    public ContainerSettings forRelease(
+            String release, Optional<String> seed, List<String> mounts) {
+        return of(process, report, new ImageVariables(process, release, seed, mounts));
+    }
+
+    /** The same for an image that has this UTF-8 locale. */
+    public ContainerSettings withLocale(String locale) {
+        UnaryOperator<Map<String, String>> change =
+                variables -> {
+                    Map<String, String> copy = new TreeMap<>(variables);
+                    copy.replace("LC_ALL", locale);
+                    return copy;
+                };
+        return new ContainerSettings(
+                process,
+                report,
+                member,
+                change.apply(nacos2),
+                change.apply(companion),
+                change.apply(trial));
+    }
+
+    public Optional<String> mountedFilesNote(List<String> mounts) {
+        return new ImageVariables(process, "", Optional.empty(), mounts).mountedFilesNote(nacos2);
     }
 
     private static ContainerSettings of(
-            ProcessSettings process, SettingsReport report, String release, Optional<String> seed) {
-        ImageVariables variables = new ImageVariables(process, release, seed);
+            ProcessSettings process, SettingsReport report, ImageVariables variables) {
         try {
             return new ContainerSettings(
                     process,
@@ -146,11 +172,26 @@ public record ContainerSettings(
 
     /** The finding for a failure of {@link #read}. */
     public static Finding unreadable(String address, IOException failure) {
+        if (String.valueOf(failure.getMessage()).contains("no Nacos process runs")) {
+            return ownBuild(address, "its container");
+        }
         return new Finding(
                 address,
                 "unreadable-settings",
                 String.valueOf(failure.getMessage()),
                 "repair that, or " + Finding.OTHER_WAYS);
+    }
+
+    public static Finding ownBuild(String address, String what) {
+        return new Finding(
+                address,
+                "own-build",
+                what
+                        + " runs no Nacos in "
+                        + HOME
+                        + " as the official images do, so it is probably a project's own build,"
+                        + " whose changes the target would lack",
+                Finding.OTHER_WAYS);
     }
 
     /** The path before {@code /v1}; a slash alone for the root. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Runs shell scripts in a container. */
 @FunctionalInterface
@@ -53,6 +54,24 @@ public interface ContainerShell {
                     .toString();
         } finally {
             Files.delete(jar);
+        }
+    }
+
+    /**
+     * A UTF-8 locale of the container. CentOS 7 lacks C.UTF-8, and Alpine lists none but takes any.
+     */
+    default String utf8Locale() throws InterruptedException {
+        try {
+            List<String> all =
+                    text("locale -a")
+                            .lines()
+                            .filter(one -> one.matches("(?i)\\w+\\.utf-?8"))
+                            .toList();
+            return all.stream().noneMatch(one -> one.startsWith("C.")) && all.contains("en_US.utf8")
+                    ? "en_US.UTF-8"
+                    : "C.UTF-8";
+        } catch (IOException noSuchProgram) {
+            return "C.UTF-8";
         }
     }
 }

@@ -1,16 +1,21 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.hosts.Ssh;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.live.ProgramRunner;
 import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -19,12 +24,34 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * One engine, as the program {@code docker} reaches it.
  *
- * @param onHost turns a command into one that runs on the engine's machine
+ * @param destination where ssh reaches the engine's machine; empty for this one
  */
-public record DockerEngine(ProgramRunner programs, UnaryOperator<List<String>> onHost) {
+public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) {
+
+    /** A login outside the group docker needs sudo. */
+    private static final String WITH_ACCESS =
+            "s=/var/run/docker.sock; [ ! -S $s ] || [ -w $s ] || exec sudo -n \"$@\"; exec \"$@\"";
 
     public static DockerEngine local(ProgramRunner programs) {
-        return new DockerEngine(programs, UnaryOperator.identity());
+        return new DockerEngine(programs, new Ssh(Optional.empty()), "");
+    }
+
+    public boolean isLocal() {
+        return destination.isEmpty();
+    }
+
+    /** Turns a command into one that runs on the engine's machine. */
+    List<String> onHost(List<String> command) {
+        return isLocal()
+                ? command
+                : ssh.command(
+                        destination,
+                        Bash.line(join(List.of("sh", "-c", WITH_ACCESS, "sh"), command)));
+    }
+
+    @Override
+    public String toString() {
+        return isLocal() ? "the engine" : "the engine at " + destination;
     }
 
     public static List<String> join(List<String> start, String... more) {
@@ -38,7 +65,10 @@ public record DockerEngine(ProgramRunner programs, UnaryOperator<List<String>> o
     /** Runs a command, whatever its exit code. */
     public Output attempt(List<String> command, Input input)
             throws IOException, InterruptedException {
-        return programs.ask(onHost.apply(command), input);
+        Output output = programs.ask(onHost(command), input);
+        return output.exitCode() == Ssh.NOT_CONNECTED && !isLocal()
+                ? programs.ask(onHost(command), input)
+                : output;
     }
 
     private Output docker(String... arguments) throws IOException, InterruptedException {
@@ -53,16 +83,17 @@ public record DockerEngine(ProgramRunner programs, UnaryOperator<List<String>> o
     /** The same for output that may be binary and large. */
     public void stream(List<String> command, Input input, OutputStream out)
             throws IOException, InterruptedException {
-        require(command, programs.ask(onHost.apply(command), input, out));
+        require(command, programs.ask(onHost(command), input, out));
     }
 
-    private static Output require(List<String> command, Output output) throws IOException {
+    private Output require(List<String> command, Output output) throws IOException {
         if (output.exitCode() != 0) {
             throw new IOException(
-                    "%s %s ended with exit code %d: %s"
+                    "%s %s%s ended with exit code %d: %s"
                             .formatted(
                                     command.get(0),
                                     command.get(1),
+                                    isLocal() ? "" : " at " + destination,
                                     output.exitCode(),
                                     output.error()));
         }
@@ -72,18 +103,35 @@ public record DockerEngine(ProgramRunner programs, UnaryOperator<List<String>> o
     /** Runs a command of a job, whose log gets the output. */
     public void change(Request request, List<String> command, Input input)
             throws StepFailedException, InterruptedException {
-        programs.run(request.command(), request.address(), List.of(onHost.apply(command)), input);
+        Ssh.retry(
+                Ticker.SYSTEM,
+                line -> {},
+                () ->
+                        programs.run(
+                                request.command(),
+                                request.address(),
+                                List.of(onHost(command)),
+                                input));
     }
 
-    /** The driver connects to containers, so docker must not be set to another machine. */
-    public void requireLocal() throws IOException, InterruptedException {
-        if (!ask(List.of("docker", "context", "inspect", "--format={{.Endpoints.docker.Host}}"))
-                .startsWith("unix://")) {
+    /**
+     * Fails unless docker is set to the engine of its own machine, and its output arrives
+     * unchanged.
+     */
+    public void requireUsable() throws IOException, InterruptedException {
+        if (!isLocal() && !ask(List.of("echo", "ready")).equals("ready")) {
+            throw new IOException(
+                    "the login %s prints text of its own, which would damage copied data. Make its profile silent without a terminal"
+                            .formatted(destination));
+        }
+        Output context = docker("context", "inspect", "--format={{.Endpoints.docker.Host}}");
+        // releases before 19.03 have no contexts
+        if (context.exitCode() == 0 && !context.out().startsWith("unix://")) {
             throw new RemoteEngineException();
         }
     }
 
-    /** See {@link #requireLocal}. */
+    /** See {@link #requireUsable}. */
     public static final class RemoteEngineException extends IOException {}
 
     /** The containers, also stopped ones, that match every filter of {@code docker ps}. */
@@ -92,6 +140,39 @@ public record DockerEngine(ProgramRunner programs, UnaryOperator<List<String>> o
         Stream.of(filters).forEach(filter -> list.add("--filter=" + filter));
         List<String> ids = ask(list).lines().toList();
         return ids.isEmpty() ? List.of() : inspect("container", ids).map(Container::new).toList();
+    }
+
+    public Optional<Container> container(String name) throws IOException, InterruptedException {
+        return inspect("container", List.of(name))
+                .map(Container::new)
+                .filter(one -> one.name().equals(name))
+                .findFirst();
+    }
+
+    /** What the image of a container sets by itself. */
+    public JsonNode imageConfig(Container container) throws IOException, InterruptedException {
+        return inspect("image", List.of(container.imageId()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IOException("the image of " + container + " has been removed"))
+                .path("Config");
+    }
+
+    /** Returns the tag. */
+    public String pinImage(Container container) throws IOException, InterruptedException {
+        ask(List.of("docker", "tag", container.imageId(), container.pinnedImage()));
+        return container.pinnedImage();
+    }
+
+    /** The TCP ports at which something listens on the engine's machine. */
+    public Set<Integer> usedPorts() throws IOException, InterruptedException {
+        String table =
+                ask(List.of("sh", "-c", "cat /proc/net/tcp && { cat /proc/net/tcp6 || :; }"));
+        return Pattern.compile(":(\\p{XDigit}{4}) 0+:0000 0A")
+                .matcher(table)
+                .results()
+                .map(row -> Integer.parseInt(row.group(1), 16))
+                .collect(Collectors.toSet());
     }
 
     /** It fails if one is missing, but still prints the others. */
@@ -108,7 +189,9 @@ public record DockerEngine(ProgramRunner programs, UnaryOperator<List<String>> o
     /** The id of an image; empty if the engine lacks it. */
     public Optional<String> imageId(String image) throws IOException, InterruptedException {
         Output output = docker("image", "inspect", "--format", "{{.Id}}", "--", image);
-        return output.exitCode() == 0 ? Optional.of(output.out().strip()) : Optional.empty();
+        return output.err().matches("(?s).*(No such|reference).*")
+                ? Optional.empty()
+                : Optional.of(require(List.of("docker", "image"), output).out().strip());
     }
 
     private ContainerShell shell(List<String> start) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Looks at the engines, the images and the containers, and saves what it has read. It changes no
@@ -37,6 +39,7 @@ public abstract class EngineCheck {
     private final List<DockerEngine> engines;
     private final String salt = UUID.randomUUID().toString();
     private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
+    private final Map<String, List<String>> mounts = new HashMap<>();
     private boolean current = true;
 
     protected EngineCheck(EngineDeployment deployment, List<DockerEngine> engines) {
@@ -69,7 +72,12 @@ public abstract class EngineCheck {
                 "",
                 compose ? "compose" : "docker",
                 String.valueOf(failure.getMessage()),
-                "make docker ps and docker compose config work for this user and these files");
+                compose
+                        ? "make docker ps and docker compose config work for this user and these"
+                                + " files. Without the plugin docker compose, use catamaran upgrade"
+                                + " init --container"
+                        : "make docker ps work there for this user, directly or with sudo and no"
+                                + " password");
     }
 
     public static List<Finding> controllers(List<Container> containers) {
@@ -137,11 +145,16 @@ public abstract class EngineCheck {
         // a faulty reading must not replace the one that the members were started from
         if (findings.isEmpty() && ContainerSettings.areSound(settings.values())) {
             save(platform.saved);
+            String locale = engines.get(0).shellIn(deployment.nacos2Image()).utf8Locale();
             Optional<String> seed = platform.saved.secretSeed(toNacos3);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
-                platform.saved.save(
-                        platform.name(node.getKey()),
-                        node.getValue().forRelease(target.orElseThrow(), seed));
+                List<String> mounted = mounts.getOrDefault(node.getKey(), List.of());
+                ContainerSettings next =
+                        node.getValue()
+                                .forRelease(target.orElseThrow(), seed, mounted)
+                                .withLocale(locale);
+                next.mountedFilesNote(mounted).ifPresent(notes::add);
+                platform.saved.save(platform.name(node.getKey()), next);
             }
             if (!judged.embedded()) {
                 judged = judged.and(database(platform, images.orElseThrow().schemaVersion()));
@@ -183,7 +196,8 @@ public abstract class EngineCheck {
                         "",
                         "image",
                         deployment.image() + " does not run Catamaran: " + e.getMessage(),
-                        "name an image that was built from Catamaran's Dockerfile");
+                        "name an image that was built from Catamaran's Dockerfile. Its Java needs"
+                                + " Docker 20.10.10 or later");
             }
             for (String image : images) {
                 try {
@@ -247,7 +261,7 @@ public abstract class EngineCheck {
             add(
                     "",
                     "image",
-                    "the engine lacks " + image,
+                    engine + " lacks " + image,
                     "run docker pull " + image + ", or build it");
             return false;
         }
@@ -256,6 +270,8 @@ public abstract class EngineCheck {
 
     protected void readSettings(Member node, DockerEngine engine, Container container)
             throws InterruptedException {
+        mounts.put(
+                node.toString(), container.mounts().stream().map(Container.Mount::target).toList());
         try {
             settings.put(
                     node.toString(),
@@ -277,6 +293,23 @@ public abstract class EngineCheck {
                             .formatted(host, node.port(), e.getMessage()),
                     "wait until Nacos has started. Docker Desktop and rootless engines hide"
                             + " containers' addresses, and are not supported");
+        }
+    }
+
+    /** Requires the four ports of a companion or trial that shares the machine's ports. */
+    protected void requireFreePorts(DockerEngine engine, String who, int httpPort)
+            throws IOException, InterruptedException {
+        List<Integer> taken =
+                Stream.of(-1000, 0, 1000, 1001)
+                        .map(offset -> httpPort + offset)
+                        .filter(engine.usedPorts()::contains)
+                        .toList();
+        if (!taken.isEmpty()) {
+            add(
+                    "",
+                    "port-taken",
+                    "%s needs the ports %s beside %s".formatted(who, taken, engine),
+                    "free them");
         }
     }
 

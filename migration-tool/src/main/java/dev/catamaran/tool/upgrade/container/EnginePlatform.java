@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.upgrade.traffic.Bash;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
@@ -20,11 +19,13 @@ import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.DataChange;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +73,12 @@ public abstract class EnginePlatform implements ServerControl {
         this.addresses = addresses;
         this.deployment = file.deployment(EngineDeployment.class).orElseThrow();
         HostNames.askFirst(addresses);
+    }
+
+    /** The port of a trial that shares the machine's ports with the servers and the companion. */
+    public static int trialPort(Stream<String> addresses) {
+        return addresses.mapToInt(one -> Member.parse(one).orElseThrow().port()).max().orElseThrow()
+                + 20;
     }
 
     /** The engine of a node or of the companion. */
@@ -237,6 +245,15 @@ public abstract class EnginePlatform implements ServerControl {
         if (change == DataChange.PUT_BACK && original.isPresent()) {
             return;
         }
+        Optional<Container> running = container(address).filter(Container::isRunning);
+        if (running.isPresent()) {
+            if (change == DataChange.PUT_BACK
+                    && !running.get().imageName().equals(releases().requireImageOf(request.to()))) {
+                // an earlier attempt has started the old release already
+                return;
+            }
+            throw new IOException(running.get() + " runs again, so its data cannot be changed");
+        }
         if (change == DataChange.REBUILD_LOGS
                 && !EngineCheck.isCurrent(engine(address), deployment.image())) {
             context.log()
@@ -360,5 +377,10 @@ public abstract class EnginePlatform implements ServerControl {
     @Override
     public Duration extraWriteGap() {
         return Duration.ofSeconds(5);
+    }
+
+    @Override
+    public Cleanup cleanup() {
+        return new EngineCleanup(this);
     }
 }

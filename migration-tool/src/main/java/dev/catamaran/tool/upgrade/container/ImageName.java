@@ -3,6 +3,9 @@ package dev.catamaran.tool.upgrade.container;
 /** Rules for the names of images. */
 public final class ImageName {
 
+    /** The repository of the images that are kept for the way back. */
+    public static final String PINNED = "localhost/nacos-before-upgrade";
+
     private ImageName() {}
 
     /** Whether a pull may bring another release: the name has no tag or latest, and no digest. */

@@ -28,7 +28,7 @@ public record Compose(
             List.of("project", "files", "dir", "image", "nacos2-image");
 
     // These become arguments of docker, so none may look like an option.
-    private static final String NAME = "[A-Za-z0-9][\\w.-]*";
+    public static final String NAME = "[A-Za-z0-9][\\w.-]*";
     static final String IMAGE = "[A-Za-z0-9][\\w./:@-]*";
     static final String PATH = "[^\\p{Cntrl}]+";
 

@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade.file;
 import java.util.Set;
 
 /** A deployment on Docker engines. */
-public sealed interface EngineDeployment extends Deployment permits Compose {
+public sealed interface EngineDeployment extends Deployment permits Compose, DockerRun {
     /** Holds the saved settings and the backups; relative to the upgrade file. */
     String dir();
 

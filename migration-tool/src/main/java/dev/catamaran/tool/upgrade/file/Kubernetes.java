@@ -11,17 +11,21 @@ import java.util.Set;
  * The key {@code kubernetes} of an upgrade file.
  *
  * @param context of kubectl; empty for its current one
+ * @param workload the name of the StatefulSet or Deployment
  * @param container the name of the pods' Nacos container
- * @param storageClass of the driver's claim; empty for the default class
+ * @param storageClass of the claims that the driver makes; empty for the default class
+ * @param storageSize of each of them; empty for the default
  * @param dir gets the report and the final manifest; relative to the upgrade file
  * @param image the image of Catamaran
  */
 public record Kubernetes(
         String context,
         String namespace,
-        String statefulSet,
+        String workload,
+        boolean isDeployment,
         String container,
         String storageClass,
+        String storageSize,
         String dir,
         String image,
         String nacos2Image)
@@ -35,8 +39,10 @@ public record Kubernetes(
                     "context",
                     "namespace",
                     "statefulset",
+                    "deployment",
                     "container",
                     "storage-class",
+                    "storage-size",
                     "dir",
                     "image",
                     "nacos2-image");
@@ -44,22 +50,33 @@ public record Kubernetes(
     static Kubernetes read(YamlValue value, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
         Map<String, YamlValue> keys = value.map(KEYS);
+        boolean isDeployment = keys.containsKey("deployment");
+        if (isDeployment && (keys.containsKey("statefulset") || nodes.size() > 1)) {
+            throw value.wrong(
+                    "a deployment is a single server. Write one node, and no statefulset.");
+        }
         Kubernetes read =
                 new Kubernetes(
                         optional(keys, "context", "[^\\p{Cntrl}]*", "a context of kubectl"),
                         text(required(value, KEYS, "namespace"), NAME, "a namespace"),
-                        text(required(value, KEYS, "statefulset"), NAME, "a StatefulSet's name"),
+                        text(
+                                required(value, KEYS, isDeployment ? "deployment" : "statefulset"),
+                                NAME,
+                                "its name"),
+                        isDeployment,
                         text(required(value, KEYS, "container"), NAME, "a container's name"),
                         optional(keys, "storage-class", "[a-z0-9.-]*", "a StorageClass's name"),
+                        optional(
+                                keys, "storage-size", "[1-9]\\d{0,5}[MGT]i", "a size such as 20Gi"),
                         text(required(value, KEYS, "dir"), Compose.PATH, "a path"),
                         image(value, "image"),
                         image(value, "nacos2-image"));
         for (Node node : nodes) {
-            if (!node.address().matches(read.statefulSet + "-\\d+\\.[\\w.-]+:\\d+")
+            if (!node.address().matches(read.workload + "-\\d+\\.[\\w.-]+:\\d+")
                     || !domain(node.address()).equals(domain(nodes.get(0).address()))) {
                 throw listed.wrong(
                         "%s is not the DNS name of a pod of %s. Write POD.SERVICE...:PORT, as in cluster.conf."
-                                .formatted(node.address(), read.statefulSet));
+                                .formatted(node.address(), read.workload));
             }
         }
         return read;

@@ -49,6 +49,7 @@ public final class UpgradeFileReader {
                     "ssh-config",
                     "layout",
                     "compose",
+                    "docker",
                     "kubernetes");
 
     /** The platform to which each key belongs that not all platforms have. */
@@ -64,6 +65,8 @@ public final class UpgradeFileReader {
                     "hosts",
                     "compose",
                     "compose",
+                    "docker",
+                    "docker",
                     "kubernetes",
                     "kubernetes");
 
@@ -163,7 +166,8 @@ public final class UpgradeFileReader {
                 };
         if (on && deployment.filter(one -> !(one instanceof Kubernetes)).isEmpty()) {
             throw value.wrong(
-                    "only the platforms hosts and compose have a packet filter. Remove this key.");
+                    "only the platforms hosts, compose and docker have a packet filter. Remove this"
+                            + " key.");
         }
         return on;
     }
@@ -203,7 +207,13 @@ public final class UpgradeFileReader {
             YamlValue root, Map<String, YamlValue> keys, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
         String platform =
-                choice(keys.get("platform"), "commands", "hosts", "compose", "kubernetes");
+                choice(
+                        keys.get("platform"),
+                        "commands",
+                        "hosts",
+                        "compose",
+                        "kubernetes",
+                        "docker");
         for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
             String owner = PLATFORM_OF_KEY.getOrDefault(key.getKey(), platform);
             if (!owner.equals(platform)) {
@@ -219,6 +229,9 @@ public final class UpgradeFileReader {
             case "compose" ->
                     Optional.of(
                             Compose.read(required(root, keys, platform, advice), listed, nodes));
+            case "docker" ->
+                    Optional.of(
+                            DockerRun.read(required(root, keys, platform, advice), listed, nodes));
             case "kubernetes" ->
                     Optional.of(
                             Kubernetes.read(required(root, keys, platform, advice), listed, nodes));

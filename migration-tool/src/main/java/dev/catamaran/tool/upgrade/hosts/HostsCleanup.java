@@ -3,11 +3,11 @@ package dev.catamaran.tool.upgrade.hosts;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,22 +17,7 @@ import java.util.stream.Stream;
  *
  * @param directory the folder of the upgrade file
  */
-public record HostsCleanup(UpgradeFile file, Path directory) {
-    /** The last two are the way back. */
-    public enum Kind {
-        UNITS,
-        PROGRAMS,
-        SECRETS,
-        BACKUPS,
-        OLD_RELEASE
-    }
-
-    /** A file or folder on a node. One that is in use is never removed. */
-    public record Leftover(String node, Kind kind, boolean inUse, long megabytes, String path) {
-        public boolean isRemovable(Set<Kind> kinds) {
-            return !inUse && kinds.contains(kind);
-        }
-    }
+public record HostsCleanup(UpgradeFile file, Path directory) implements Cleanup {
 
     private List<RemoteHost> nodes() {
         Hosts hosts = file.hosts().orElseThrow();
@@ -40,6 +25,7 @@ public record HostsCleanup(UpgradeFile file, Path directory) {
         return hosts.machines().stream().map(host -> new RemoteHost(ssh, file, host)).toList();
     }
 
+    @Override
     public List<Leftover> list() throws IOException, InterruptedException {
         List<Leftover> all = new ArrayList<>();
         for (RemoteHost node : nodes()) {
@@ -63,6 +49,7 @@ public record HostsCleanup(UpgradeFile file, Path directory) {
                 .toList();
     }
 
+    @Override
     public void remove(List<Leftover> chosen, Consumer<String> log)
             throws IOException, InterruptedException {
         for (RemoteHost node : nodes()) {

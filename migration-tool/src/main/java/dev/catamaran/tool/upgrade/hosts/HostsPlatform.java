@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.DataChange;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
@@ -278,5 +279,10 @@ public final class HostsPlatform implements ServerControl {
     @Override
     public Set<String> databaseDigests() throws IOException, InterruptedException {
         return SchemaAnswer.digests(at(file.addresses().get(0)).ask("schema-check", "--digests"));
+    }
+
+    @Override
+    public Cleanup cleanup() {
+        return new HostsCleanup(file, context.directory());
     }
 }

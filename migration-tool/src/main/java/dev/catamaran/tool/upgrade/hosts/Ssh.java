@@ -23,10 +23,10 @@ import java.util.function.Consumer;
  *
  * @param config a file for {@code ssh -F}
  */
-record Ssh(Optional<Path> config) {
+public record Ssh(Optional<Path> config) {
 
     /** The exit code of ssh itself. */
-    static final int NOT_CONNECTED = 255;
+    public static final int NOT_CONNECTED = 255;
 
     /** Their pauses add up to half a minute. */
     private static final int ATTEMPTS = 8;
@@ -77,14 +77,14 @@ record Ssh(Optional<Path> config) {
                 script);
     }
 
-    interface Action {
+    public interface Action {
         void run() throws StepFailedException, InterruptedException;
     }
 
     /**
      * Repeats an action whose connection has failed. On the host it waits for the earlier attempt.
      */
-    static void retry(Ticker ticker, Consumer<String> log, Action action)
+    public static void retry(Ticker ticker, Consumer<String> log, Action action)
             throws StepFailedException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -112,7 +112,8 @@ record Ssh(Optional<Path> config) {
         return Bash.of(command(destination, "bash -s"));
     }
 
-    private List<String> command(String destination, String remote) {
+    /** The command that has the login shell of a host run this line. */
+    public List<String> command(String destination, String remote) {
         List<String> command = new ArrayList<>(List.of("ssh", "-T"));
         config.ifPresent(file -> command.addAll(List.of("-F", file.toString())));
         for (String option :

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
@@ -56,19 +57,21 @@ class ApiClient implements ObjectReader {
     private final URI server;
     private final Path token;
     private final String namespace;
+    private final Kubernetes target;
     private final Duration execLimit;
 
-    ApiClient(SSLContext tls, URI server, Path token, String namespace, Duration execLimit) {
+    ApiClient(SSLContext tls, URI server, Path token, Kubernetes target, Duration execLimit) {
+        this.target = target;
         this.execLimit = execLimit;
         HttpClientFactory factory = new HttpClientFactory(LIMIT, LIMIT);
         this.http = factory.http1(tls).disableRedirectHandling().build();
         this.webSockets = factory.webSockets(tls);
         this.server = server;
         this.token = token;
-        this.namespace = namespace;
+        this.namespace = target.namespace();
     }
 
-    static ApiClient inPod(String namespace, Duration execLimit) throws IOException {
+    static ApiClient inPod(Kubernetes target, Duration execLimit) throws IOException {
         try (InputStream in = Files.newInputStream(ACCOUNT.resolve("ca.crt"))) {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
@@ -89,7 +92,7 @@ class ApiClient implements ObjectReader {
                                             host.contains(":") ? "[" + host + "]" : host,
                                             System.getenv("KUBERNETES_SERVICE_PORT"))),
                     ACCOUNT.resolve("token"),
-                    namespace,
+                    target,
                     execLimit);
         } catch (GeneralSecurityException e) {
             throw new IOException("the cluster's certificate cannot be used: " + e.getMessage(), e);
@@ -99,8 +102,30 @@ class ApiClient implements ObjectReader {
     @Override
     public Optional<JsonNode> find(Kind kind, String name)
             throws IOException, InterruptedException {
+        if (kind == Kind.POD && isAlias(name)) {
+            return podOfDeployment(target.workload());
+        }
         Response answer = send("GET", kind.path(namespace, name), "json", "");
         return answer.statusCode() == 404 ? Optional.empty() : Optional.of(Json.parse(ok(answer)));
+    }
+
+    /**
+     * The pods of a Deployment have changing names, so the driver calls the current one as a
+     * StatefulSet would.
+     */
+    private boolean isAlias(String pod) {
+        return target.isDeployment() && pod.equals(target.workload() + "-0");
+    }
+
+    private String podPath(String pod) throws IOException, InterruptedException {
+        return Kind.POD.path(namespace, isAlias(pod) ? Json.name(get(Kind.POD, pod)) : pod);
+    }
+
+    /** Returns a pod as the API server would admit it, without making it. */
+    JsonNode tryPod(JsonNode pod) throws IOException, InterruptedException {
+        String path =
+                Kind.POD.path(namespace, Json.name(pod)) + "?fieldManager=catamaran&dryRun=All";
+        return Json.parse(ok(send("PATCH", path, "apply-patch+yaml", pod.toString())));
     }
 
     /** Creates or updates one of the driver's own objects. */
@@ -147,7 +172,7 @@ class ApiClient implements ObjectReader {
     String log(String pod, String container, boolean previous)
             throws IOException, InterruptedException {
         String query = "/log?tailLines=400&container=%s&previous=%s".formatted(container, previous);
-        return ok(send("GET", Kind.POD.path(namespace, pod) + query, "json", ""));
+        return ok(send("GET", podPath(pod) + query, "json", ""));
     }
 
     ContainerShell shell(String pod, String container) {
@@ -165,11 +190,7 @@ class ApiClient implements ObjectReader {
         String query =
                 "/exec?stdout=true&stderr=true&stdin=%s&container=%s&command=sh&command=-c&command=%s"
                         .formatted(input.isPresent(), container, URLEncoder.encode(whole, UTF_8));
-        URI uri =
-                URI.create(
-                        server.toString().replaceFirst("^http", "ws")
-                                + Kind.POD.path(namespace, pod)
-                                + query);
+        URI uri = URI.create(server.toString().replaceFirst("^http", "ws") + podPath(pod) + query);
         try {
             new ExecSession(out, execLimit)
                     .run(webSockets.get().header("Authorization", authorization()), uri, input);

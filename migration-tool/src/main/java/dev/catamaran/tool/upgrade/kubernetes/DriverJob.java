@@ -34,10 +34,13 @@ record DriverJob(PodTemplates templates) {
         return templates.names().upgrade();
     }
 
-    JsonNode claim() {
-        ObjectNode claim = Kind.CLAIM.named(name());
+    JsonNode claim(String name) {
+        ObjectNode claim = Kind.CLAIM.named(name);
+        claim.withObject("/metadata/labels")
+                .put(PodTemplates.HELPER_LABEL, templates.workload().name());
+        String size = templates.target().storageSize();
         claim.withArray("/spec/accessModes").add("ReadWriteOnce");
-        claim.withObject("/spec/resources/requests").put("storage", "5Gi");
+        claim.withObject("/spec/resources/requests").put("storage", size.isEmpty() ? "5Gi" : size);
         String storageClass = templates.target().storageClass();
         if (!storageClass.isEmpty()) {
             claim.withObject("/spec").put("storageClassName", storageClass);
@@ -54,12 +57,16 @@ record DriverJob(PodTemplates templates) {
         ObjectNames names = templates.names();
         List<String> servers = names.pods(templates.workload().replicas());
         List<String> helpers = List.of(names.trial(), names.probe());
-        List<String> pods = Stream.concat(servers.stream(), helpers.stream()).toList();
+        // no names mean all pods, since those of a Deployment cannot be known
+        List<String> pods =
+                templates.target().isDeployment()
+                        ? List.of()
+                        : Stream.concat(servers.stream(), helpers.stream()).toList();
         ObjectNode role = Kind.ROLE.named(name());
         ArrayNode rules = role.putArray("rules");
-        allow(rules, Kind.STATEFUL_SET, "", "get patch", List.of(names.statefulSet()));
-        allow(rules, Kind.POD, "", "get patch delete", pods);
-        allow(rules, Kind.POD, "", "create", helpers);
+        allow(rules, Kind.of(templates.target()), "", "get patch", List.of(names.statefulSet()));
+        allow(rules, Kind.POD, "", pods.isEmpty() ? "get list delete" : "get patch delete", pods);
+        allow(rules, Kind.POD, "", "create patch", helpers);
         allow(rules, Kind.POD, "/exec", "get create", pods);
         allow(rules, Kind.POD, "/log", "get", pods);
         allow(rules, Kind.POD, "", "get", List.of(names.companionPod()));
@@ -79,11 +86,18 @@ record DriverJob(PodTemplates templates) {
                         names.trial()));
         allow(rules, Kind.STATEFUL_SET, "", own, List.of(names.companion()));
         allow(rules, Kind.SERVICE, "", own, List.of(names.companion()));
-        allow(rules, Kind.DISRUPTION_BUDGET, "", own, List.of(name()));
+        allow(rules, Kind.DISRUPTION_BUDGET, "", own, List.of(name(), names.companion()));
+        allow(rules, Kind.CLAIM, "", own, List.of(names.data()));
         if (!services.isEmpty()) {
             allow(rules, Kind.SERVICE, "", "patch", services);
         }
-        for (Kind listed : List.of(Kind.SERVICE, Kind.AUTOSCALER, Kind.NETWORK_POLICY)) {
+        for (Kind listed :
+                List.of(
+                        Kind.SERVICE,
+                        Kind.AUTOSCALER,
+                        Kind.NETWORK_POLICY,
+                        Kind.QUOTA,
+                        Kind.DISRUPTION_BUDGET)) {
             allow(rules, listed, "", "list", List.of());
         }
         ObjectNode binding = Kind.ROLE_BINDING.named(name());
@@ -129,6 +143,10 @@ record DriverJob(PodTemplates templates) {
                 .put("terminationGracePeriodSeconds", 90);
         ObjectNode driver =
                 templates.helperContainer("driver", templates.target().image(), command, "256Mi");
+        if (WorkloadEdits.pullsAlways(driver)) {
+            // the image has a version, and the registry may be out of reach
+            driver.put("imagePullPolicy", "IfNotPresent");
+        }
         PodTemplates.mount(
                 template,
                 driver,

@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.container.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the operator applies from now on, because the old files would restore 1.x. Pure. */
@@ -18,6 +18,9 @@ final class FinalFiles {
     static final String SECRET = "nacos2-secret.yaml";
     static final String VALUES = "values.yaml";
 
+    /** Not named .yaml, so that kubectl can apply the folder. */
+    static final String PATCH = "manifest.patch";
+
     private FinalFiles() {}
 
     /** The files' texts by their names. The StatefulSet and its Services are the upgraded ones. */
@@ -25,14 +28,14 @@ final class FinalFiles {
             JsonNode statefulSet, List<JsonNode> services, JsonNode secret, String image) {
         List<JsonNode> objects = new ArrayList<>();
         services.forEach(service -> objects.add(declared(Kind.SERVICE, service)));
-        objects.add(declared(Kind.STATEFUL_SET, statefulSet));
+        objects.add(declared(new Workload(statefulSet, "").kind(), statefulSet));
         ObjectNode placed = (ObjectNode) secret.deepCopy();
         placed.withObject("/metadata").set("namespace", statefulSet.at("/metadata/namespace"));
         Map<String, String> files = new LinkedHashMap<>();
         files.put(
                 MANIFEST,
                 objects.stream()
-                        .map(FinalFiles::yaml)
+                        .map(YamlText::of)
                         .collect(
                                 Collectors.joining(
                                         "---\n",
@@ -40,7 +43,7 @@ final class FinalFiles {
                                                 + SECRET
                                                 + ".\n",
                                         "")));
-        files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + yaml(placed));
+        files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + YamlText.of(placed));
         if (isOfHelm(statefulSet)) {
             // charts join repository and tag with a colon, which also suits NAME@sha256:DIGEST
             int colon = image.lastIndexOf(':');
@@ -56,7 +59,7 @@ final class FinalFiles {
                     # Add this to every helm upgrade, with -f. The charts of nacos-k8s have either key.
                     # Helm keeps the envFrom that the driver added; a new installation needs it too.
                     """
-                            + yaml(values));
+                            + YamlText.of(values));
         }
         return files;
     }
@@ -72,6 +75,7 @@ final class FinalFiles {
                 ((ObjectNode) live.path("metadata").deepCopy())
                         .retain("name", "namespace", "labels", "annotations");
         if (metadata.get("annotations") instanceof ObjectNode annotations) {
+            annotations.remove("deployment.kubernetes.io/revision");
             annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
         }
         ObjectNode spec = (ObjectNode) live.path("spec").deepCopy();
@@ -81,10 +85,58 @@ final class FinalFiles {
         return object.set("metadata", metadata).set("spec", spec);
     }
 
-    private static String yaml(JsonNode object) {
-        DumperOptions options = new DumperOptions();
-        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
-        options.setSplitLines(false);
-        return new Yaml(options).dump(JsonMapper.shared().readValue(object.toString(), Map.class));
+    /** The smallest change to the operator's manifest that gives it this template. */
+    static String patch(Workload workload, JsonNode template) {
+        ObjectNode spec =
+                ((ObjectNode) workload.json().path("spec").deepCopy()).set("template", template);
+        return """
+        # What the upgrade has changed, as a strategic merge patch for kustomize or kubectl patch.
+        # It needs the Secret of %s. %s shows any ports that the Services have got.
+        """
+                        .formatted(SECRET, MANIFEST)
+                + YamlText.of(
+                        workload.kind()
+                                .named(workload.name())
+                                .set(
+                                        "spec",
+                                        difference(
+                                                "spec",
+                                                WorkloadEdits.declaredSpec(workload),
+                                                spec)));
+    }
+
+    private static JsonNode difference(String field, JsonNode before, JsonNode after) {
+        if (before.isObject() && after.isObject()) {
+            ObjectNode changed = Json.object();
+            before.propertyNames().stream()
+                    .filter(key -> !after.has(key))
+                    .forEach(changed::putNull);
+            after.forEachEntry(
+                    (key, value) -> {
+                        if (!value.equals(before.path(key))) {
+                            changed.set(key, difference(key, before.path(key), value));
+                        }
+                    });
+            return changed;
+        }
+        if (!field.matches("containers|initContainers|env|volumes|volumeMounts")) {
+            return after;
+        }
+        String key = field.equals("volumeMounts") ? "mountPath" : "name";
+        Map<JsonNode, JsonNode> earlier = new LinkedHashMap<>();
+        before.forEach(entry -> earlier.put(entry.path(key), entry));
+        ArrayNode changed = Json.object().arrayNode();
+        for (JsonNode entry : after) {
+            JsonNode old =
+                    Objects.requireNonNullElse(earlier.remove(entry.path(key)), Json.object());
+            if (!entry.equals(old)) {
+                changed.addObject()
+                        .set(key, entry.path(key))
+                        .setAll((ObjectNode) difference("", old, entry));
+            }
+        }
+        earlier.keySet()
+                .forEach(name -> changed.addObject().set(key, name).put("$patch", "delete"));
+        return changed;
     }
 }

@@ -32,6 +32,8 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         api.apply(Kind.SECRET, Json.secret(name, pod.secret()));
         api.apply(Kind.SERVICE, companionService(name, labels, templates.port()));
         api.apply(Kind.STATEFUL_SET, set);
+        // a drain would stop logins and publishes
+        api.apply(Kind.DISRUPTION_BUDGET, WorkloadControl.budget(name, set.at("/spec/selector")));
     }
 
     /** Members relay clients of 2.x to the second port, and send change notices to the third. */
@@ -60,6 +62,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
     void stopCompanion() throws IOException, InterruptedException {
         String name = templates.names().companion();
         api.delete(Kind.STATEFUL_SET, name);
+        api.delete(Kind.DISRUPTION_BUDGET, name);
         api.delete(Kind.SERVICE, name);
         api.delete(Kind.SECRET, name);
     }
@@ -109,25 +112,35 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         }
     }
 
+    /** Reads something in the containers of the {@link PodTemplates#probe probe}. */
+    interface ProbeReader<T> {
+        T read(Pod probe) throws IOException, InterruptedException;
+    }
+
     /**
-     * Has a node pull Catamaran's image and these, so that no replacement waits for that.
-     *
-     * @return the release in each; none unless asked for
+     * Has a node pull every image that its next pods need, so that no replacement waits or fails
+     * for that.
      */
-    ReleaseImages pullImages(String node, List<String> images, boolean readVersions)
+    <T> T withProbe(JsonNode probe, ProbeReader<T> reader)
             throws IOException, InterruptedException {
         String name = templates.names().probe();
-        Map<String, String> releases = new LinkedHashMap<>();
         try {
-            create(name, templates.probe(node, images));
-            waiter.forPod(name, Pod::isRunning);
-            for (int i = 0; readVersions && i < images.size(); i++) {
-                releases.put(images.get(i), api.shell(name, "nacos-" + i).nacosVersion());
-            }
-            return new ReleaseImages(releases);
+            create(name, probe);
+            return reader.read(waiter.forPod(name, Pod::hasImages));
         } finally {
             remove(name);
         }
+    }
+
+    ReleaseImages releases(Pod probe, List<String> images)
+            throws IOException, InterruptedException {
+        Map<String, String> releases = new LinkedHashMap<>();
+        for (String image : images) {
+            releases.put(
+                    image,
+                    api.shell(probe.name(), "nacos-" + images.indexOf(image)).nacosVersion());
+        }
+        return new ReleaseImages(releases);
     }
 
     private void create(String name, JsonNode template) throws IOException, InterruptedException {
@@ -135,9 +148,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         waiter.until(
                 "an earlier pod " + name + " to end",
                 () -> api.find(Kind.POD, name).isEmpty() ? "" : "it still exists");
-        ObjectNode pod = Kind.POD.named(name);
-        pod.withObject("/metadata").set("labels", template.at("/metadata/labels"));
-        api.apply(Kind.POD, pod.set("spec", template.path("spec")));
+        api.apply(Kind.POD, Json.pod(name, template));
     }
 
     private void remove(String name) throws IOException, InterruptedException {

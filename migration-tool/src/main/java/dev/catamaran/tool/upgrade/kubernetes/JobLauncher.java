@@ -75,7 +75,7 @@ public final class JobLauncher {
         this.file = file;
         this.target = file.deployment(Kubernetes.class).orElseThrow();
         this.kubectl = new Kubectl(target.context(), target.namespace());
-        this.name = new ObjectNames(target.statefulSet()).upgrade();
+        this.name = new ObjectNames(target.workload()).upgrade();
         this.progress = progress;
         this.jobLog = jobLog;
     }
@@ -116,7 +116,8 @@ public final class JobLauncher {
             throw refusal(
                     "kubernetes",
                     String.valueOf(e.getMessage()),
-                    "make kubectl work for this cluster, with the rights of the namespace's admin");
+                    "make kubectl 1.20 or later work for this cluster, with the rights of the"
+                            + " namespace's admin");
         }
         try {
             return follow();
@@ -174,10 +175,12 @@ public final class JobLauncher {
     }
 
     private void launch(List<String> arguments, Map<String, String> input)
-            throws IOException, InterruptedException {
+            throws IOException, Refused, InterruptedException {
+        // kubectl before 1.20 could not remove the Job's rights and login afterwards
+        kubectl.run(
+                "delete", Kind.JOB.resource, name, "--ignore-not-found", "--cascade=foreground");
         Workload workload =
-                new Workload(
-                        kubectl.get(Kind.STATEFUL_SET, target.statefulSet()), target.container());
+                new Workload(kubectl.get(Kind.of(target), target.workload()), target.container());
         DriverJob job = new DriverJob(new PodTemplates(workload, target, file.addresses()));
         List<JsonNode> objects =
                 new ArrayList<>(
@@ -185,18 +188,34 @@ public final class JobLauncher {
                                 workload.ownServices(kubectl.list(Kind.SERVICE)).stream()
                                         .map(Json::name)
                                         .toList()));
-        if (kubectl.find(Kind.CLAIM, name).isEmpty()) {
-            objects.add(job.claim());
-        }
+
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused
-        kubectl.apply(objects);
-        kubectl.apply(
-                List.of(
-                        job.job(
-                                arguments,
-                                UUID.randomUUID().toString(),
-                                ZoneId.systemDefault().getId())));
+        kubectl.apply(objects, false);
+        JsonNode driver =
+                job.job(arguments, UUID.randomUUID().toString(), ZoneId.systemDefault().getId());
+        // the driver has its own account, and the servers' may be what holds the pull secrets
+        (target.isDeployment()
+                        ? kubectl.podOfDeployment(target.workload())
+                        : kubectl.find(Kind.POD, target.workload() + "-0"))
+                .map(pod -> pod.path("spec").get("imagePullSecrets"))
+                .ifPresent(
+                        secrets ->
+                                driver.withObject("/spec/template/spec")
+                                        .set("imagePullSecrets", secrets));
+        try {
+            kubectl.apply(List.of(Json.pod(name, driver.at("/spec/template"))), true);
+            if (!kubectl.hasClaim(name)) {
+                kubectl.apply(List.of(job.claim(name)), false);
+            }
+        } catch (IOException e) {
+            remove();
+            throw refusal(
+                    "driver-pod",
+                    "the driver's pod or claim is not admitted: " + e.getMessage(),
+                    "raise that quota, or let the policy allow it");
+        }
+        kubectl.apply(List.of(driver), false);
         progress.accept(
                 "started the Job %s, which goes on if this command ends. To stop it: %s"
                         .formatted(name, stopCommand()));
@@ -245,7 +264,8 @@ public final class JobLauncher {
         throw refusal(
                 "driver-pod",
                 why,
-                "correct image, or for an unbound claim storage-class, in " + source);
+                "correct image, or for an unbound claim storage-class and storage-size, in "
+                        + source);
     }
 
     private Optional<Pod> newestPod() throws IOException, InterruptedException {

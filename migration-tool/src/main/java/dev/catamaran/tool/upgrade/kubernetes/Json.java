@@ -87,4 +87,10 @@ final class Json {
     static String literal(String text) {
         return text.replace("$", "$$");
     }
+
+    static ObjectNode pod(String name, JsonNode template) {
+        ObjectNode pod = Kind.POD.named(name).set("spec", template.path("spec").deepCopy());
+        pod.withObject("/metadata").set("labels", template.at("/metadata/labels"));
+        return pod;
+    }
 }

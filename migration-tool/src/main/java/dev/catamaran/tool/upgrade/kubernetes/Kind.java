@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The kinds of object that the upgrade reads or writes. */
@@ -9,6 +10,7 @@ enum Kind {
     SECRET("Secret", "v1", "secrets"),
     CONFIG_MAP("ConfigMap", "v1", "configmaps"),
     CLAIM("PersistentVolumeClaim", "v1", "persistentvolumeclaims"),
+    QUOTA("ResourceQuota", "v1", "resourcequotas"),
     SERVICE_ACCOUNT("ServiceAccount", "v1", "serviceaccounts"),
     STATEFUL_SET("StatefulSet", "apps/v1", "statefulsets"),
     DEPLOYMENT("Deployment", "apps/v1", "deployments"),
@@ -29,11 +31,15 @@ enum Kind {
         this.resource = resource;
     }
 
+    static Kind of(Kubernetes target) {
+        return target.isDeployment() ? DEPLOYMENT : STATEFUL_SET;
+    }
+
     String group() {
         return apiVersion.replaceFirst("/?v1$", "");
     }
 
-    /** The API's path of an object; of the list if the name is empty. */
+    /** The API's path of an object; of the list if the name is empty or a query. */
     String path(String namespace, String name) {
         return "/%s/%s/namespaces/%s/%s%s"
                 .formatted(
@@ -41,7 +47,7 @@ enum Kind {
                         apiVersion,
                         namespace,
                         resource,
-                        name.isEmpty() ? "" : "/" + name);
+                        name.isEmpty() || name.startsWith("?") ? name : "/" + name);
     }
 
     /** An object with nothing but its name. */

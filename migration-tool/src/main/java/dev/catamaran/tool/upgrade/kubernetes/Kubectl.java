@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import java.io.IOException;
@@ -68,7 +69,7 @@ record Kubectl(String context, String namespace) implements ObjectReader {
     }
 
     /** On the server's side, since the other way would copy each Secret into an annotation. */
-    void apply(List<JsonNode> objects) throws IOException, InterruptedException {
+    void apply(List<JsonNode> objects, boolean dryRun) throws IOException, InterruptedException {
         JsonNode list = Json.of(Map.of("apiVersion", "v1", "kind", "List", "items", objects));
         run(
                 out -> out.write(list.toString().getBytes(UTF_8)),
@@ -77,6 +78,34 @@ record Kubectl(String context, String namespace) implements ObjectReader {
                 "--force-conflicts",
                 "--field-manager=catamaran",
                 "--validate=false",
+                "--dry-run=" + (dryRun ? "server" : "none"),
                 "--filename=-");
+    }
+
+    /**
+     * Runs a script in the Nacos container of a pod. A Deployment has one pod, whatever the name.
+     */
+    String exec(Kubernetes target, String pod, String script)
+            throws IOException, InterruptedException {
+        return run(
+                "exec",
+                target.isDeployment() ? "deployment/" + target.workload() : pod,
+                "--container=" + target.container(),
+                "--",
+                "sh",
+                "-c",
+                script);
+    }
+
+    /** Whether a driver runs, or has begun an upgrade that has not ended. */
+    boolean hasBegun(String workload) throws IOException, InterruptedException {
+        ObjectNames names = new ObjectNames(workload);
+        return find(Kind.DISRUPTION_BUDGET, names.upgrade()).isPresent()
+                || find(Kind.JOB, names.upgrade()).isPresent()
+                || find(Kind.STATEFUL_SET, names.companion()).isPresent();
+    }
+
+    boolean hasClaim(String name) throws IOException, InterruptedException {
+        return find(Kind.CLAIM, name).isPresent();
     }
 }

@@ -43,6 +43,7 @@ final class KubernetesCheck {
     private final List<String> notes = new ArrayList<>();
     private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
     private final Set<String> machines = new TreeSet<>();
+    private final List<Pod> oldPods = new ArrayList<>();
 
     KubernetesCheck(ApiClient api, Workspace workspace, PlatformContext context) {
         this.api = api;
@@ -57,6 +58,19 @@ final class KubernetesCheck {
     CheckResult run(ClusterState cluster, boolean hasLogin, Set<String> accepted)
             throws IOException, InterruptedException {
         Workload workload = new Workload(operatorsStatefulSet(), target.container());
+        // a saved workload has its variables and edits already
+        boolean isLive =
+                !workspace.hasStatefulSet() || !workload.json().equals(workspace.statefulSet());
+        String first = Kubernetes.pod(file.addresses().get(0));
+        Map<String, String> variables = Map.of();
+        if (isLive
+                && !workload.nacos().isMissingNode()
+                && api.find(Kind.POD, first).map(Pod::new).filter(Pod::isRunning).isPresent()) {
+            variables =
+                    Workload.parseVariables(
+                            api.shell(first, target.container()).text(Workload.PRINT_VARIABLES));
+            workload = workload.withVariables(variables);
+        }
         findings.addAll(WorkloadFindings.of(workload, target, api, accepted));
         if (workload.nacos().isMissingNode()) {
             return CheckResult.of(findings);
@@ -73,7 +87,14 @@ final class KubernetesCheck {
             log.accept("  checking " + address);
             node(address);
         }
-        Optional<ReleaseImages> images = images(new HelperPods(api, waiter, templates));
+        NextPodsCheck next = new NextPodsCheck(api, waiter, context, workload, machines);
+        if (isLive && !oldPods.isEmpty()) {
+            next.keepImageAndData(oldPods.get(0));
+        }
+        Optional<ReleaseImages> images = next.images(oldPods);
+        if (isLive) {
+            next.keepVariables(variables);
+        }
         if (!workload.keepsData() && file.way() == Way.ROLLING) {
             notes.add(
                     "No claim keeps the servers' data, so each new pod takes the records from the"
@@ -87,7 +108,8 @@ final class KubernetesCheck {
         // a faulty reading must not replace the one that the members were started from
         boolean sound = ContainerSettings.areSound(settings.values());
         if (sound) {
-            changes(new StatefulSetControl(api, waiter, templates));
+            changes(new WorkloadControl(api, waiter, next.templates()));
+            next.admission(settings.values().iterator().next(), oldPods);
         }
         // nor may a reading of servers that the driver has put there
         boolean ahead =
@@ -107,20 +129,26 @@ final class KubernetesCheck {
                                 .filter(cluster::awaitsFirstNacos3)
                                 .isPresent(),
                         accepted);
+        if (sound && ahead && findings.isEmpty() && next.result().findings().isEmpty()) {
+            next.claim(oldPods);
+        }
+        findings.addAll(next.result().findings());
+        notes.addAll(next.result().notes());
         if (sound && ahead && findings.isEmpty()) {
             ReleaseImages releases = images.orElseThrow();
             String version = releases.schemaVersion();
             workspace.save(releases);
-            workspace.saveStatefulSet(workload.statefulSet());
+            workspace.saveStatefulSet(next.templates().workload().json());
 
             Optional<String> seed =
                     workspace.saved().secretSeed(cluster.awaitsFirstNacos3(releases.target()));
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
-                workspace
-                        .saved()
-                        .save(
-                                Kubernetes.pod(node.getKey()),
-                                node.getValue().forRelease(releases.target(), seed));
+                ContainerSettings saved =
+                        node.getValue()
+                                .forRelease(releases.target(), seed, workload.mountPaths())
+                                .withLocale(next.locale());
+                saved.mountedFilesNote(workload.mountPaths()).ifPresent(notes::add);
+                workspace.saved().save(Kubernetes.pod(node.getKey()), saved);
             }
             if (!judged.embedded()) {
                 judged = judged.and(database(old.get(0), version));
@@ -147,23 +175,23 @@ final class KubernetesCheck {
 
     /** The StatefulSet without what an earlier run has changed in it. */
     private JsonNode operatorsStatefulSet() throws IOException, InterruptedException {
-        ObjectNode live = (ObjectNode) api.get(Kind.STATEFUL_SET, target.statefulSet());
+        ObjectNode live = (ObjectNode) api.get(Kind.of(target), target.workload());
         // without the budget, the template is what an earlier upgrade has left
         boolean begun =
                 file.hasMembers()
                         || api.find(
                                         Kind.DISRUPTION_BUDGET,
-                                        new ObjectNames(target.statefulSet()).upgrade())
+                                        new ObjectNames(target.workload()).upgrade())
                                 .isPresent();
         if (begun && !PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
             return workspace.statefulSet();
         }
         // a rollback leaves OnDelete, and pods that are not of the current revision
         if (workspace.hasStatefulSet()
-                && api.find(Kind.CONFIG_MAP, new ObjectNames(target.statefulSet()).servers())
+                && api.find(Kind.CONFIG_MAP, new ObjectNames(target.workload()).servers())
                         .isPresent()) {
-            live.withObject("/spec")
-                    .set("updateStrategy", workspace.statefulSet().at("/spec/updateStrategy"));
+            Workload saved = new Workload(workspace.statefulSet(), target.container());
+            live.withObject("/spec").set(saved.strategyKey(), saved.strategy());
             live.remove("status");
         }
         return live;
@@ -207,6 +235,7 @@ final class KubernetesCheck {
             return;
         }
         machines.add(pod.node());
+        oldPods.add(pod);
         try {
             settings.put(
                     address,
@@ -220,32 +249,8 @@ final class KubernetesCheck {
         }
     }
 
-    /** Returns the releases, if the images can be used. */
-    private Optional<ReleaseImages> images(HelperPods helpers) throws InterruptedException {
-        List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
-        Optional<ReleaseImages> releases = Optional.empty();
-        for (String machine : machines) {
-            log.accept("  pulling the images to " + machine);
-            try {
-                ReleaseImages read = helpers.pullImages(machine, images, releases.isEmpty());
-                if (releases.isEmpty()) {
-                    ReleaseImages.require(read.target(), file.way());
-                    releases = Optional.of(read);
-                }
-            } catch (IOException e) {
-                add(
-                        "",
-                        "image",
-                        "%s cannot be used on %s: %s"
-                                .formatted(String.join(" or ", images), machine, e.getMessage()),
-                        ReleaseImages.remedy(file.way()) + " that the servers' pods can pull");
-            }
-        }
-        return releases;
-    }
-
     /** Has the API server judge every change to the operator's objects, without making it. */
-    private void changes(StatefulSetControl set) throws IOException, InterruptedException {
+    private void changes(WorkloadControl set) throws IOException, InterruptedException {
         PodTemplates templates = set.templates();
         ContainerSettings first = settings.values().iterator().next();
         if (settings.values().stream().map(ContainerSettings::nacos2).distinct().count() > 1) {

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -11,13 +12,15 @@ import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Reads a running StatefulSet through kubectl, and writes its upgrade file. */
+/** Reads a running StatefulSet or Deployment through kubectl, and writes its upgrade file. */
 public record KubernetesInit(
-        String statefulSet,
+        String name,
+        boolean isDeployment,
         Optional<String> namespace,
         String image,
         String nacos2Image,
@@ -30,32 +33,32 @@ public record KubernetesInit(
                 "",
                 "kubernetes",
                 String.valueOf(failure.getMessage()),
-                "make kubectl get statefulset %s work, and name its namespace with --namespace"
-                        .formatted(statefulSet));
+                "make kubectl get and kubectl exec work for %s, and name its namespace with --namespace"
+                        .formatted(name));
     }
 
     @Override
     public String text(List<Finding> findings) throws IOException, InterruptedException {
         Kubectl kubectl = Kubectl.current(namespace);
-        if (kubectl.find(Kind.STATEFUL_SET, statefulSet).isEmpty()
-                && kubectl.find(Kind.DEPLOYMENT, statefulSet).isPresent()) {
+        Kind kind = isDeployment ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
+        Kind other = isDeployment ? Kind.STATEFUL_SET : Kind.DEPLOYMENT;
+        if (kubectl.find(kind, name).isEmpty() && kubectl.find(other, name).isPresent()) {
             findings.add(
                     new Finding(
                             "",
                             "unsupported",
-                            statefulSet
-                                    + " is a Deployment, and the driver manages only StatefulSets",
-                            Finding.OTHER_WAYS));
+                            name + " is a " + other.title,
+                            "name it with catamaran upgrade init --"
+                                    + other.title.toLowerCase(Locale.ROOT)));
             return "";
         }
-        JsonNode set = kubectl.get(Kind.STATEFUL_SET, statefulSet);
-        if (kubectl.find(Kind.DISRUPTION_BUDGET, new ObjectNames(statefulSet).upgrade())
-                .isPresent()) {
+        JsonNode set = kubectl.get(kind, name);
+        if (kubectl.find(Kind.DISRUPTION_BUDGET, new ObjectNames(name).upgrade()).isPresent()) {
             findings.add(
                     new Finding(
                             "",
                             "begun",
-                            "the driver has changed this StatefulSet already",
+                            "the driver has changed this " + kind.title + " already",
                             "go on with the upgrade file that it began with"));
             return "";
         }
@@ -64,12 +67,32 @@ public record KubernetesInit(
                 new Kubernetes(
                         kubectl.context(),
                         kubectl.namespace(),
-                        statefulSet,
+                        name,
+                        isDeployment,
                         workload.container(),
+                        "",
                         "",
                         "",
                         image,
                         nacos2Image);
+        String first = name + "-0";
+        if (workload.nacos().has("envFrom") || workload.nacos().findValue("valueFrom") != null) {
+            workload =
+                    workload.withVariables(
+                            Workload.parseVariables(
+                                    kubectl.exec(target, first, Workload.PRINT_VARIABLES)));
+        }
+        // the jar names its parts in plain text
+        String jarPart =
+                kubectl.exec(
+                        target,
+                        first,
+                        "grep -ao 'lib/nacos-core-[0-9][.]' %s/%s | head -n 1"
+                                .formatted(HOME, ServerJar.PATH));
+        if (jarPart.isBlank()) {
+            findings.add(ContainerSettings.ownBuild("", "the container " + workload.container()));
+            return "";
+        }
         // --accept is given later, to upgrade check
         findings.addAll(
                 WorkloadFindings.of(workload, target, kubectl, WorkloadFindings.ACCEPTABLE));
@@ -82,21 +105,15 @@ public record KubernetesInit(
                         ? List.of(
                                 "%s-0.%s:%s"
                                         .formatted(
-                                                statefulSet,
+                                                name,
                                                 kubectl.namespace(),
                                                 port.isEmpty() ? "8848" : port))
                         : nodes(
                                 workload,
-                                inFirstPod(kubectl, workload, "cat " + HOME + "/conf/cluster.conf"),
+                                kubectl.exec(target, first, "cat " + HOME + "/conf/cluster.conf"),
                                 findings);
-        // the jar names its parts in plain text
-        String part =
-                inFirstPod(
-                        kubectl,
-                        workload,
-                        "grep -ao 'lib/nacos-core-[0-9][.]' %s/%s | head -n 1"
-                                .formatted(HOME, ServerJar.PATH));
-        Way way = Way.of(nodes.size(), part.strip().replace("lib/nacos-core-", ""));
+
+        Way way = Way.of(nodes.size(), jarPart.strip().replace("lib/nacos-core-", ""));
         Finding.ofVia(way, via).ifPresent(findings::add);
         if (!findings.isEmpty()) {
             return "";
@@ -107,7 +124,8 @@ public record KubernetesInit(
                         .formatted(
                                 Json.of(kubectl.context()),
                                 Json.of(kubectl.namespace()),
-                                Json.of(statefulSet),
+                                kind.title.toLowerCase(Locale.ROOT),
+                                Json.of(name),
                                 Json.of(workload.container()),
                                 Json.of(image),
                                 Json.of(nacos2Image),
@@ -123,18 +141,6 @@ public record KubernetesInit(
                         false);
     }
 
-    private String inFirstPod(Kubectl kubectl, Workload workload, String script)
-            throws IOException, InterruptedException {
-        return kubectl.run(
-                "exec",
-                statefulSet + "-0",
-                "--container=" + workload.container(),
-                "--",
-                "sh",
-                "-c",
-                script);
-    }
-
     /** The container with variables of the Nacos image; else the first. */
     static String nacosContainer(JsonNode set) {
         List<JsonNode> containers = Json.list(set, "/spec/template/spec/containers");
@@ -142,12 +148,13 @@ public record KubernetesInit(
                 containers.stream()
                         .filter(
                                 one ->
-                                        Json.list(one, "/env").stream()
-                                                .anyMatch(
-                                                        entry ->
-                                                                Json.text(entry, "/name")
-                                                                        .matches(
-                                                                                "NACOS_SERVERS|PREFER_HOST_MODE")))
+                                        Json.text(one, "/image").contains("nacos-server")
+                                                || Json.list(one, "/env").stream()
+                                                        .anyMatch(
+                                                                entry ->
+                                                                        Json.text(entry, "/name")
+                                                                                .matches(
+                                                                                        "NACOS_SERVERS|PREFER_HOST_MODE")))
                         .findFirst()
                         .orElse(containers.get(0)),
                 "/name");

@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.DataChange;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
@@ -55,7 +56,7 @@ public final class KubernetesPlatform implements ServerControl {
 
     /** What follows from the saved reading, which exists only after a check. */
     private record Parts(
-            StatefulSetControl set,
+            WorkloadControl set,
             PodControl pods,
             PodData data,
             HelperPods helpers,
@@ -108,7 +109,7 @@ public final class KubernetesPlatform implements ServerControl {
 
     private synchronized ApiClient api() throws IOException {
         if (client == null) {
-            client = ApiClient.inPod(target.namespace(), file.times().command());
+            client = ApiClient.inPod(target, file.times().command());
         }
         return client;
     }
@@ -134,12 +135,20 @@ public final class KubernetesPlatform implements ServerControl {
                     new PodSwap(
                             with.set(),
                             with.pods(),
+                            with.data(),
                             with.settings(),
                             saved.isPresent()
                                     ? saved.get()
                                     : with.helpers()
-                                            .pullImages(
-                                                    with.pods().all().get(0).node(), images, true));
+                                            .withProbe(
+                                                    with.set()
+                                                            .templates()
+                                                            .probe(
+                                                                    with.pods().all().get(0).node(),
+                                                                    images),
+                                                    probe ->
+                                                            with.helpers()
+                                                                    .releases(probe, images)));
         }
         return swap;
     }
@@ -157,7 +166,7 @@ public final class KubernetesPlatform implements ServerControl {
                         workspace.saved().settings(Kubernetes.pod(address)));
             }
             ContainerSettings first = settings.values().iterator().next();
-            StatefulSetControl set = new StatefulSetControl(api, waiter, templates);
+            WorkloadControl set = new WorkloadControl(api, waiter, templates);
             PodData data = new PodData(api, workspace, workload);
             PodTemplates.WithSecret nacos2 = templates.nacos2(first);
             String companion = templates.companionAddress();
@@ -344,10 +353,12 @@ public final class KubernetesPlatform implements ServerControl {
         if (template.isPresent()) {
             Map<String, String> files =
                     FinalFiles.of(
-                            api().get(Kind.STATEFUL_SET, target.statefulSet()),
+                            api().get(Kind.of(target), target.workload()),
                             with.workload().ownServices(api().list(Kind.SERVICE)),
                             Json.secret(secretName, template.get().secret()),
                             image);
+            files.put(
+                    FinalFiles.PATCH, FinalFiles.patch(with.workload(), template.get().template()));
             for (Map.Entry<String, String> one : files.entrySet()) {
                 workspace.writeFinal(one.getKey(), one.getValue());
             }
@@ -383,7 +394,7 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
-        String name = new ObjectNames(target.statefulSet()).upgrade();
+        String name = new ObjectNames(target.workload()).upgrade();
         left.add(
                 "The claim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you need them no more."
                         .formatted(name));
@@ -404,26 +415,34 @@ public final class KubernetesPlatform implements ServerControl {
 
     private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
         if (upgraded) {
-            return "Use %s/%s/%s from now on: the old %s would start the old release again."
+            return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
                     .formatted(
                             target.dir(),
                             Workspace.FINAL,
-                            FinalFiles.isOfHelm(with.workload().statefulSet())
+                            FinalFiles.isOfHelm(with.workload().json())
                                     ? FinalFiles.VALUES
                                     : FinalFiles.MANIFEST,
-                            FinalFiles.isOfHelm(with.workload().statefulSet())
-                                    ? "values"
-                                    : "manifest");
+                            FinalFiles.isOfHelm(with.workload().json()) ? "values" : "manifest");
         }
         if (api().find(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())
                 .isPresent()) {
-            return "The driver controls the StatefulSet, and a disruption budget blocks"
+            return "The driver controls the servers' pods, and a disruption budget blocks"
                     + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
+        }
+        if (with.pods().all().stream().anyMatch(pod -> WorkloadEdits.hasAddedClaim(pod.json()))) {
+            return "The server's data is on the claim %s now. Keep its mount in your manifest."
+                    .formatted(with.set().templates().names().data());
         }
         return with.pods().all().stream().anyMatch(Pod::isTransitional)
                 ? "The StatefulSet has your template again, with updateStrategy OnDelete. Pods that"
                         + " the driver made keep an idle container until you delete them, one at a"
                         + " time."
                 : "";
+    }
+
+    @Override
+    public Cleanup cleanup() {
+        return new KubernetesCleanup(
+                new Kubectl(target.context(), target.namespace()), target, file.addresses());
     }
 }

@@ -26,6 +26,11 @@ record ObjectNames(String statefulSet) {
         return "%s-nacos-%08x".formatted(statefulSet, targetImage.hashCode());
     }
 
+    /** The claim that a single server gets if it has none, which stays. */
+    String data() {
+        return statefulSet + "-server-data";
+    }
+
     String companion() {
         return statefulSet + "-companion";
     }

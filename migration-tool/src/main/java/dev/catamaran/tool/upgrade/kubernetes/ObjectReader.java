@@ -1,8 +1,13 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the objects of one namespace. */
@@ -19,5 +24,29 @@ interface ObjectReader {
 
     default List<JsonNode> list(Kind kind) throws IOException, InterruptedException {
         return Json.list(get(kind, ""), "/items");
+    }
+
+    /** The newest pod of a Deployment; one that is being deleted only if there is no other. */
+    default Optional<JsonNode> podOfDeployment(String name)
+            throws IOException, InterruptedException {
+        String labels =
+                get(Kind.DEPLOYMENT, name)
+                        .at("/spec/selector/matchLabels")
+                        .propertyStream()
+                        .map(label -> label.getKey() + "=" + label.getValue().asString())
+                        .collect(Collectors.joining(","));
+        return Json.list(
+                        get(Kind.POD, "?labelSelector=" + URLEncoder.encode(labels, UTF_8)),
+                        "/items")
+                .stream()
+                .filter(
+                        pod ->
+                                Json.text(pod, "/metadata/ownerReferences/0/name")
+                                        .matches(name + "-\\w+"))
+                .filter(pod -> !Json.text(pod, "/status/phase").matches("Failed|Succeeded"))
+                .max(
+                        Comparator.comparing((JsonNode pod) -> !new Pod(pod).isDeleted())
+                                .thenComparing(
+                                        pod -> Json.text(pod, "/metadata/creationTimestamp")));
     }
 }

@@ -120,4 +120,16 @@ record Pod(JsonNode json) {
     String image(String container) {
         return Json.text(Json.named(json.at("/spec/containers"), container), "/image");
     }
+
+    String imageId(String container) {
+        return Json.text(status(container), "/imageID").replaceFirst(".*://", "");
+    }
+
+    /** Whether the node has all its images. A container may have ended, for lack of its command. */
+    boolean hasImages() {
+        List<JsonNode> all = Json.list(json, "/status/containerStatuses");
+        return !isDeleted()
+                && !all.isEmpty()
+                && all.stream().noneMatch(one -> one.path("state").has("waiting"));
+    }
 }

@@ -1,9 +1,9 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -44,7 +44,7 @@ final class PodControl {
 
     private final ApiClient api;
     private final Waiter waiter;
-    private final StatefulSetControl set;
+    private final WorkloadControl set;
     private final PodData data;
     private final PodTemplates.WithSecret transitional;
     private final PodTemplates.WithSecret nacos2;
@@ -54,7 +54,7 @@ final class PodControl {
     private final Map<String, String> starts = new ConcurrentHashMap<>();
 
     PodControl(
-            StatefulSetControl set,
+            WorkloadControl set,
             PodData data,
             PodTemplates.WithSecret transitional,
             PodTemplates.WithSecret nacos2,
@@ -105,7 +105,7 @@ final class PodControl {
                 waiter.forPod(name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
         long began = waiter.ticker().nowMs();
         if (pod.isOriginal()) {
-            stopOriginal(pod);
+            stopOriginal(name);
         } else if (pod.isTransitional()) {
             choose(
                     name,
@@ -147,18 +147,18 @@ final class PodControl {
     }
 
     /** The container lives on after Nacos has closed its raft, so its data can be copied whole. */
-    private void stopOriginal(Pod pod) throws IOException, InterruptedException {
+    void stopOriginal(String pod) throws IOException, InterruptedException {
         int port = templates().port();
         // the data ends with the process. It has half a minute left if it is process 1, which
         // ignores this
-        String hold = templates().workload().keepsData() ? "" : signal("java", "STOP");
+        String hold = data.losesData(pod) ? signal("java", "STOP") : "";
         try {
-            api.shell(pod.name(), nacos())
+            api.shell(pod, nacos())
                     .text(
                             signal("java", "TERM")
                                     + Bash.script("kubernetes/await-closed.sh", "" + port)
                                     + hold);
-            data.saveOriginal(pod.name());
+            data.saveOriginal(pod);
         } catch (IOException ended) {
             log.accept(
                     "  the container has ended early, so its backup is used: "
@@ -341,7 +341,7 @@ final class PodControl {
 
     /** Pauses or resumes peer-finder in the operator's pods. */
     void signalPeerFinders(String signal) throws IOException, InterruptedException {
-        if (templates().workload().mountAt(Workload.PEER_FINDER).isEmpty()) {
+        if (!templates().workload().hasPeerFinder()) {
             return;
         }
         for (Pod pod : all()) {

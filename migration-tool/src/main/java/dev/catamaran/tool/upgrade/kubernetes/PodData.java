@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 
 import dev.catamaran.tool.home.DurableFiles;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -29,13 +30,16 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
                     + " && { tar -cz -f - --exclude=./config-data --exclude=./tenant-config-data ."
                     + " || [ $? = 1 ]; }";
 
+    /** Is missing in a container that has restarted since its backup, and so has lost its data. */
+    private static final String BACKED_UP = "/home/nacos/.catamaran-backed-up";
+
     private static final String UNPACK = "cd " + DATA + " && tar -xz -f - && touch " + HAS_DATA;
 
     /** Backs up a running Nacos 1.x server, with which a new replacement begins. */
     void backUp(String pod) throws IOException, InterruptedException {
         Path backup = workspace.backup(pod + "-running", ".tar.gz");
-        save(pod, workload.container(), PACK, backup);
-        if (!workload.keepsData()) {
+        save(pod, workload.container(), "touch " + BACKED_UP + " && " + PACK, backup);
+        if (losesData(pod)) {
             Files.copy(backup, workspace.runningData(pod), StandardCopyOption.REPLACE_EXISTING);
             Files.deleteIfExists(workspace.stoppedData(pod));
         }
@@ -43,8 +47,12 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
 
     /** Copies the data of the operator's pod, unless an interrupted stop has done so. */
     void saveOriginal(String pod) throws IOException, InterruptedException {
-        if (!workload.keepsData() && !Files.exists(workspace.stoppedData(pod))) {
-            save(pod, workload.container(), PACK, workspace.stoppedData(pod));
+        if (losesData(pod) && !Files.exists(workspace.stoppedData(pod))) {
+            save(
+                    pod,
+                    workload.container(),
+                    "test -f " + BACKED_UP + " && " + PACK,
+                    workspace.stoppedData(pod));
         }
     }
 
@@ -70,6 +78,33 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
                 UNPACK,
                 Optional.of(copy),
                 OutputStream.nullOutputStream());
+    }
+
+    /**
+     * Whether the data ends with this pod, as that of a single server does until it has its new
+     * claim.
+     */
+    boolean losesData(String pod) throws IOException, InterruptedException {
+        return !workload.keepsData()
+                || (WorkloadEdits.hasAddedClaim(workload.template())
+                        && !WorkloadEdits.hasAddedClaim(api.get(Kind.POD, pod)));
+    }
+
+    /** Fills the new claim of a single server through its idle pod, unless that was done. */
+    void fillClaim(String pod) throws IOException, InterruptedException {
+        Path running = workspace.runningData(pod);
+        if (WorkloadEdits.hasAddedClaim(workload.template()) && !Files.notExists(running)) {
+            Path copy =
+                    Files.exists(workspace.stoppedData(pod)) ? workspace.stoppedData(pod) : running;
+            api.exec(
+                    pod,
+                    workload.container(),
+                    Bash.script("container/fill-volume.sh", "-z"),
+                    Optional.of(copy),
+                    OutputStream.nullOutputStream());
+            Files.delete(running);
+            DurableFiles.sync(running.resolveSibling("."));
+        }
     }
 
     private boolean hasData(String pod) throws IOException, InterruptedException {

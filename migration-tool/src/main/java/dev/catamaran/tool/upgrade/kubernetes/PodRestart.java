@@ -11,7 +11,7 @@ record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> 
     private static final int STOP_SECONDS = 3;
 
     private Workload workload() throws IOException, InterruptedException {
-        return new Workload(api.get(Kind.STATEFUL_SET, target.statefulSet()), target.container());
+        return new Workload(api.get(Kind.of(target), target.workload()), target.container());
     }
 
     void stop(String name) throws IOException, InterruptedException {
@@ -37,7 +37,7 @@ record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> 
      */
     private void signalPeerFinders(String restarting, String signal)
             throws IOException, InterruptedException {
-        if (workload().mountAt(Workload.PEER_FINDER).isPresent()) {
+        if (workload().hasPeerFinder()) {
             for (String address : addresses) {
                 if (!Kubernetes.pod(address).equals(restarting)) {
                     api.shell(Kubernetes.pod(address), target.container())

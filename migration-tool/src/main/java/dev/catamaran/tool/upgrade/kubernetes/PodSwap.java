@@ -18,7 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
  * server starts empty and takes the records from the leader. Every command can be repeated.
  */
 record PodSwap(
-        StatefulSetControl set, PodControl pods, ContainerSettings settings, ReleaseImages images) {
+        WorkloadControl set,
+        PodControl pods,
+        PodData data,
+        ContainerSettings settings,
+        ReleaseImages images) {
     /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
     private static final int STOP_SECONDS = 3;
 
@@ -65,7 +69,13 @@ record PodSwap(
         // it would take a pod that is being replaced off the member list
         pods.signalPeerFinders("STOP");
         Template next = server == ServerRole.OLD ? of(request.to()) : earlier(request);
-        replace(Kubernetes.pod(request.address()), keepsData() ? idle() : next);
+        String pod = Kubernetes.pod(request.address());
+        if (keepsData()
+                && set.waiter().forPod(pod, one -> !one.isDeleted()).isRunning()
+                && data.losesData(pod)) {
+            pods.stopOriginal(pod);
+        }
+        replace(pod, keepsData() ? idle() : next);
     }
 
     void start(Request request, ServerRole server) throws IOException, InterruptedException {
@@ -84,6 +94,7 @@ record PodSwap(
         if (keepsData()) {
             replace(pod, idle());
             set.waiter().forPod(pod, Pod::isRunning);
+            data.fillClaim(pod);
 
             // the verb reads its input only for Nacos 1.3, and the sender must not be cut off
             set.api()

@@ -1,22 +1,23 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
-import static dev.catamaran.tool.upgrade.kubernetes.Workload.PEER_FINDER;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
-import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.platform.Resources;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,6 +42,10 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     static final String SHORT_DNS_CACHE =
             "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1";
 
+    /** Begins the name of a variable that stands in for one of the operator's. */
+    static final String OWN_PREFIX = "UPGRADED_";
+
+    private static final String SETTINGS_JSON = "SPRING_APPLICATION_JSON";
     private static final String SETTINGS = "/etc/catamaran-settings";
     private static final List<String> PROBES =
             List.of("startupProbe", "livenessProbe", "readinessProbe");
@@ -49,6 +54,9 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     private static final List<String> SHARED_WITH_HELPERS =
             List.of(
                     "imagePullSecrets",
+                    "serviceAccountName",
+                    "securityContext",
+                    "runtimeClassName",
                     "nodeSelector",
                     "tolerations",
                     "hostAliases",
@@ -173,12 +181,9 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                     .remove("initialDelaySeconds");
         }
         Map<String, String> variables = new TreeMap<>(settings.nacos2());
-        variables.put(
-                "JAVA_OPT",
-                (variables.getOrDefault("JAVA_OPT", workload.variable("JAVA_OPT"))
-                                + " "
-                                + SHORT_DNS_CACHE)
-                        .strip());
+        if (addresses.size() > 1 && !workload.variable("JAVA_OPT").contains(SHORT_DNS_CACHE)) {
+            shortenDnsCache(nacos, variables);
+        }
         return stamped(template, overlay(nacos, secretName, variables, settings));
     }
 
@@ -191,44 +196,116 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         ObjectNode template = helperPod(name);
         ObjectNode nacos =
                 ((ObjectNode) workload.nacos().deepCopy())
-                        .retain("name", "env", "envFrom", "imagePullPolicy", "volumeMounts")
+                        .retain(
+                                "name",
+                                "env",
+                                "envFrom",
+                                "imagePullPolicy",
+                                "volumeMounts",
+                                "securityContext")
                         .put("image", target.nacos2Image());
+        workload.mountAt(MountPoints.CONF)
+                .filter(mount -> !workload.volume(mount).has("hostPath"))
+                .ifPresent(
+                        mount -> {
+                            for (String file : MountPoints.CONF_FILES) {
+                                nacos.withArrayProperty("volumeMounts")
+                                        .addObject()
+                                        .put("name", Json.text(mount, "/name"))
+                                        .put("mountPath", MountPoints.CONF + "/" + file)
+                                        .put(
+                                                "subPath",
+                                                Path.of(Json.text(mount, "/subPath"), file)
+                                                        .toString());
+                            }
+                        });
         Json.remove(
                 nacos,
                 "volumeMounts",
                 mount ->
                         workload.isClaim(mount)
-                                || mountPath(mount).equals(PEER_FINDER)
-                                || mountPath(mount)
-                                        .matches(
-                                                ContainerShell.HOME
-                                                        + "/(data|logs|work|conf/cluster\\.conf)"));
-        Set<String> mounted =
-                Json.list(nacos, "/volumeMounts").stream()
-                        .map(mount -> Json.text(mount, "/name"))
-                        .collect(Collectors.toSet());
-        Json.list(workload.template(), "/spec/volumes").stream()
-                .filter(volume -> mounted.contains(Json.text(volume, "/name")))
-                .forEach(template.withArray("/spec/volumes")::add);
+                                || workload.isPeerFinder(mount)
+                                || MountPoints.isWritten(mountPath(mount)));
+        addVolumes(template, nacos);
         nacos.set("resources", helperResources("512Mi"));
         Map<String, String> secret = overlay(nacos, name, variables, settings);
         template.withArray("/spec/containers").add(nacos);
         return stamped(template, secret);
     }
 
-    /** A pod that pulls the images to a node, and waits. Their containers are nacos-0 and so on. */
+    /**
+     * A pod that pulls the images to a node, and waits. The containers of these images are nacos-0
+     * and so on, and those of the operator's are own-NAME.
+     */
     ObjectNode probe(String node, List<String> nacosImages) {
         ObjectNode template = helperPod(names().probe());
         template.withObject("/spec").put("nodeName", node).put("restartPolicy", "Never");
-        Map<String, String> images = new TreeMap<>(Map.of(MEMBER, target.image()));
-        nacosImages.forEach(image -> images.put("nacos-" + nacosImages.indexOf(image), image));
-        images.forEach(
-                (name, image) ->
-                        template.withArray("/spec/containers")
-                                .add(
-                                        helperContainer(
-                                                name, image, List.of("sleep", "900"), "16Mi")));
+        addSleeper(template, MEMBER, target.image());
+        nacosImages.forEach(
+                image -> addSleeper(template, "nacos-" + nacosImages.indexOf(image), image));
+        for (JsonNode own : Workload.containers(workload.template())) {
+            addSleeper(template, "own-" + Json.text(own, "/name"), Json.text(own, "/image"))
+                    .put("imagePullPolicy", own.path("imagePullPolicy").asString("IfNotPresent"));
+        }
         return template;
+    }
+
+    /**
+     * A pod that mounts the server's new claim. It is scheduled, since only that binds some claims.
+     */
+    ObjectNode claimProbe(Set<String> nodes) {
+        ObjectNode template = helperPod(names().probe());
+        WorkloadEdits.requireNodes(template, nodes);
+        mount(
+                template,
+                addSleeper(template, MEMBER, target.image()),
+                DATA,
+                "data",
+                Map.of("persistentVolumeClaim", Map.of("claimName", names().data())));
+        return template;
+    }
+
+    private ObjectNode addSleeper(ObjectNode template, String name, String image) {
+        ObjectNode container = helperContainer(name, image, List.of("sleep", "900"), "16Mi");
+        if (container.path("resources").has("limits")) {
+            // the servers' limits, once for each image, would take more of a quota than the upgrade
+            container
+                    .withObject("/resources")
+                    .putObject("limits")
+                    .put("cpu", "250m")
+                    .put("memory", "256Mi");
+        }
+        template.withArray("/spec/containers").add(container);
+        return container;
+    }
+
+    /**
+     * Adds the volumes that a helper mounts, and the init containers that fill them and touch no
+     * lasting storage.
+     */
+    private void addVolumes(ObjectNode template, JsonNode helper) {
+        Set<JsonNode> volumes = new LinkedHashSet<>(volumesOf(helper));
+        for (JsonNode init : workload.template().at("/spec/initContainers")) {
+            List<JsonNode> own = volumesOf(init);
+            if (own.stream().anyMatch(one -> one.has("emptyDir") && volumes.contains(one))
+                    && own.stream()
+                            .allMatch(
+                                    one ->
+                                            Stream.of(
+                                                            "emptyDir",
+                                                            "configMap",
+                                                            "secret",
+                                                            "projected")
+                                                    .anyMatch(one::has))) {
+                template.withArray("/spec/initContainers").add(init);
+                volumes.addAll(own);
+            }
+        }
+        template.withArray("/spec/volumes").addAll(volumes);
+    }
+
+    private List<JsonNode> volumesOf(JsonNode container) {
+        return container.path("volumeMounts").valueStream().map(workload::volume).toList();
     }
 
     /** A template without containers. No selector of the operator's matches it. */
@@ -240,6 +317,9 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                 ((ObjectNode) workload.template().path("spec").deepCopy())
                         .retain(SHARED_WITH_HELPERS)
                         .put("automountServiceAccountToken", false));
+        if (workload.template().at("/spec/affinity/nodeAffinity") instanceof ObjectNode nodes) {
+            template.withObject("/spec/affinity").set("nodeAffinity", nodes.deepCopy());
+        }
         return template;
     }
 
@@ -252,6 +332,9 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                                 "imagePullPolicy",
                                 workload.nacos().path("imagePullPolicy").asString("IfNotPresent"));
         container.set("command", Json.of(command.stream().map(Json::literal).toList()));
+        if (workload.nacos().get("securityContext") instanceof ObjectNode context) {
+            container.set("securityContext", context);
+        }
         return container.set("resources", helperResources(memory));
     }
 
@@ -269,14 +352,14 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     private ObjectNode base() {
         ObjectNode template = (ObjectNode) workload.template().deepCopy();
         ObjectNode nacos = nacos(template);
-        Json.remove(nacos, "volumeMounts", mount -> mountPath(mount).equals(PEER_FINDER));
+        Json.remove(nacos, "volumeMounts", workload::isPeerFinder);
         Json.remove(
                 template.withObject("/spec"),
                 "initContainers",
-                init ->
-                        Json.list(init, "/volumeMounts").stream()
-                                .anyMatch(mount -> mountPath(mount).equals(PEER_FINDER)));
-        setVariable(nacos, "NACOS_SERVERS", String.join(" ", addresses));
+                init -> Json.list(init, "/volumeMounts").stream().anyMatch(workload::isPeerFinder));
+        if (addresses.size() > 1) {
+            setVariable(nacos, "NACOS_SERVERS", String.join(" ", addresses));
+        }
         if (workload.mountAt(DATA).isEmpty()) {
             mount(template, nacos, DATA, "nacos-data", Map.of("emptyDir", Map.of()));
         }
@@ -308,28 +391,55 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     /**
-     * Lays variables over a container's by a Secret, and returns its content. What the template or
-     * a Service already gives the same value stays with them, so that changing it there works.
+     * Lays variables over a container's by a Secret, and returns its content. What the operator's
+     * sources or a Service already give the same value stays with them, so that changing it there
+     * works.
      */
-    private static Map<String, String> overlay(
+    private Map<String, String> overlay(
             ObjectNode container,
             String secretName,
             Map<String, String> variables,
             ContainerSettings settings) {
         Map<String, String> secret = new TreeMap<>();
-        variables.forEach(
-                (name, value) -> {
-                    JsonNode entry = Json.named(container.path("env"), name);
-                    boolean given =
-                            !entry.isMissingNode() || name.matches(".*_SERVICE_(HOST|PORT)");
-                    String now =
-                            settings.process()
+        String json = variables.getOrDefault(SETTINGS_JSON, "");
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            String name = variable.getKey();
+            String value = variable.getValue();
+            JsonNode entry = Json.named(container.path("env"), name);
+            boolean given =
+                    workload.gives(name)
+                            || !entry.isMissingNode()
+                            || name.matches(".*_SERVICE_(HOST|PORT)");
+            String now =
+                    workload.gives(name)
+                            ? workload.variable(name)
+                            : settings.process()
                                     .environment()
                                     .getOrDefault(name, entry.path("value").asString(null));
-                    if (!given || !value.equals(now)) {
-                        secret.put(name, value);
-                    }
-                });
+            String reference = "${" + name + "}";
+            if (given && value.equals(now)) {
+                continue;
+            }
+            // Helm restores the entries of env, which beat the Secret
+            if (workload.gives(name)
+                    && !workload.variable(name).isEmpty()
+                    && json.contains(reference)) {
+                boolean appends =
+                        name.endsWith("_PARAM") && value.startsWith(workload.variable(name));
+                secret.put(
+                        OWN_PREFIX + name,
+                        appends ? value.substring(workload.variable(name).length()) : value);
+                json =
+                        json.replace(
+                                reference,
+                                (appends ? reference : "") + "${" + OWN_PREFIX + name + "}");
+            } else {
+                secret.put(name, value);
+            }
+        }
+        if (!json.isEmpty()) {
+            secret.put(SETTINGS_JSON, json);
+        }
         Json.remove(container, "env", entry -> secret.containsKey(Json.text(entry, "/name")));
         container
                 .withArrayProperty("envFrom")
@@ -337,6 +447,23 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                 .putObject("secretRef")
                 .put("name", secretName);
         return secret;
+    }
+
+    /**
+     * Adds {@link #SHORT_DNS_CACHE} to JAVA_OPT, whose value stays in the operator's ConfigMap or
+     * Secret if it is there.
+     */
+    private void shortenDnsCache(ObjectNode nacos, Map<String, String> variables) {
+        JsonNode entry = Json.named(nacos.path("env"), "JAVA_OPT");
+        if (entry.has("valueFrom")) {
+            ((ObjectNode) entry).put("name", "OWN_JAVA_OPT");
+            setVariable(nacos, "JAVA_OPT", "$(OWN_JAVA_OPT) " + SHORT_DNS_CACHE);
+        } else if (entry.isMissingNode() && workload.gives("JAVA_OPT")) {
+            setVariable(nacos, "JAVA_OPT", "$(JAVA_OPT) " + SHORT_DNS_CACHE);
+        } else {
+            variables.put(
+                    "JAVA_OPT", (workload.variable("JAVA_OPT") + " " + SHORT_DNS_CACHE).strip());
+        }
     }
 
     private static void setVariable(ObjectNode container, String name, String value) {

@@ -43,7 +43,7 @@ final class ServiceEndpoints implements TrafficControl {
     }
 
     private List<JsonNode> services() throws IOException, InterruptedException {
-        JsonNode set = api.get().get(Kind.STATEFUL_SET, target.statefulSet());
+        JsonNode set = api.get().get(Kind.of(target), target.workload());
         return new Workload(set, target.container())
                 .ownServices(api.get().list(Kind.SERVICE)).stream()
                         .filter(

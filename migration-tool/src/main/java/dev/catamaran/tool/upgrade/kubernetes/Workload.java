@@ -6,45 +6,122 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The operator's StatefulSet, as it was before the upgrade. Pure.
+ * The operator's StatefulSet or Deployment, as it was before the upgrade. Pure.
  *
  * @param container the name of its Nacos container
  */
-record Workload(JsonNode statefulSet, String container) {
+record Workload(JsonNode json, String container) {
 
     static final String DATA = HOME + "/data";
     static final String PEER_FINDER = HOME + "/plugins/peer-finder";
+
+    static final String PRINT_VARIABLES = "cat /proc/self/environ";
+
+    /** A field of the saved form, which holds secrets. */
+    private static final String VARIABLES = "catamaranVariables";
 
     /** Clients of 2.x reach gRPC at their HTTP port plus this, and servers at one more. */
     private static final int GRPC_OFFSET = 1000;
 
     String name() {
-        return Json.name(statefulSet);
+        return Json.name(json);
     }
 
     int replicas() {
-        return statefulSet.at("/spec/replicas").asInt(1);
+        return json.at("/spec/replicas").asInt(1);
     }
 
     JsonNode template() {
-        return statefulSet.at("/spec/template");
+        return json.at("/spec/template");
     }
 
     JsonNode strategy() {
-        return statefulSet.at("/spec/updateStrategy");
+        return json.path("spec").path(strategyKey());
     }
 
     JsonNode nacos() {
         return Json.named(template().at("/spec/containers"), container);
     }
 
-    /** The value that the template itself gives a variable; empty if it has none. */
+    /**
+     * The value that the operator gives a variable, from any source once {@link #withVariables} has
+     * told; else empty.
+     */
     String variable(String name) {
-        return Json.text(Json.named(nacos().path("env"), name), "/value");
+        return json.path(VARIABLES)
+                .path(name)
+                .asString(Json.text(Json.named(nacos().path("env"), name), "/value"));
+    }
+
+    /** Whether the running container has got this variable from its pod, and not from its image. */
+    boolean gives(String name) {
+        return json.path(VARIABLES).has(name);
+    }
+
+    Workload withVariables(Map<String, String> variables) {
+        return new Workload(
+                ((ObjectNode) json.deepCopy()).set(VARIABLES, Json.of(variables)), container);
+    }
+
+    /** The variables in the output of {@link #PRINT_VARIABLES}. */
+    static Map<String, String> parseVariables(String environ) {
+        return Stream.of(environ.split("\0"))
+                .map(one -> one.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(
+                        Collectors.toMap(
+                                pair -> pair[0],
+                                pair -> pair[1],
+                                (first, last) -> last,
+                                TreeMap::new));
+    }
+
+    Kind kind() {
+        return Json.text(json, "/kind").equals("Deployment") ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
+    }
+
+    String strategyKey() {
+        return kind() == Kind.DEPLOYMENT ? "strategy" : "updateStrategy";
+    }
+
+    List<String> mountPaths() {
+        return Json.list(nacos(), "/volumeMounts").stream().map(Workload::mountPath).toList();
+    }
+
+    /** Missing for a volume of {@code volumeClaimTemplates}. */
+    JsonNode volume(JsonNode mount) {
+        return Json.named(template().at("/spec/volumes"), Json.text(mount, "/name"));
+    }
+
+    /** The init containers and containers of a pod or template. */
+    static List<JsonNode> containers(JsonNode template) {
+        return Stream.of("/spec/initContainers", "/spec/containers")
+                .flatMap(list -> template.at(list).valueStream())
+                .toList();
+    }
+
+    /**
+     * Whether this mount holds peer-finder, which some charts install into a mount of all plugins.
+     */
+    boolean isPeerFinder(JsonNode mount) {
+        return mountPath(mount).equals(PEER_FINDER)
+                || (mountPath(mount).equals(HOME + "/plugins")
+                        && template()
+                                .at("/spec/initContainers")
+                                .toString()
+                                .contains("peer-finder"));
+    }
+
+    boolean hasPeerFinder() {
+        return nacos().path("volumeMounts").valueStream().anyMatch(this::isPeerFinder);
     }
 
     Optional<JsonNode> mountAt(String path) {
@@ -60,13 +137,19 @@ record Workload(JsonNode statefulSet, String container) {
     boolean isClaim(JsonNode mount) {
         String volume = Json.text(mount, "/name");
         return Json.named(template().at("/spec/volumes"), volume).has("persistentVolumeClaim")
-                || Json.list(statefulSet, "/spec/volumeClaimTemplates").stream()
+                || Json.list(json, "/spec/volumeClaimTemplates").stream()
                         .anyMatch(claim -> Json.name(claim).equals(volume));
     }
 
-    /** Whether the records outlive a pod. A folder of a node does not follow the pod. */
+    /**
+     * Whether the records outlive a pod. For a folder of a node, {@link WorkloadEdits} keeps the
+     * pods on their nodes.
+     */
     boolean keepsData() {
-        return mountAt(DATA).filter(this::isClaim).isPresent();
+        return mountAt(DATA)
+                .map(this::volume)
+                .filter(volume -> !volume.has("emptyDir") && !volume.has("ephemeral"))
+                .isPresent();
     }
 
     /** Whether the pods have all these labels. */
@@ -91,7 +174,7 @@ record Workload(JsonNode statefulSet, String container) {
      */
     ArrayNode servicePatch(JsonNode service, int httpPort) {
         ArrayNode patch = Json.object().arrayNode();
-        boolean namesPods = Json.name(service).equals(Json.text(statefulSet, "/spec/serviceName"));
+        boolean namesPods = Json.name(service).equals(Json.text(json, "/spec/serviceName"));
         if (namesPods && !service.at("/spec/publishNotReadyAddresses").asBoolean(false)) {
             patch.add(add("/spec/publishNotReadyAddresses", true));
         }

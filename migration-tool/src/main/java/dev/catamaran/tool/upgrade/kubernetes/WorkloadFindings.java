@@ -1,8 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
-
 import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
@@ -25,11 +24,6 @@ final class WorkloadFindings {
                     "argocd\\.argoproj\\.io/(instance|tracking-id)|(kustomize|helm)\\.toolkit\\.fluxcd\\.io/name"
                         + "|objectset\\.rio\\.cattle\\.io/id|(argocd.*|kustomize|helm)-controller");
 
-    /** Mounts that would hide the next image's programs, or hold a part of the records. */
-    private static final Pattern UNSUPPORTED_MOUNT =
-            Pattern.compile(
-                    "/home|/opt|" + HOME + "(/conf|/plugins|/(bin|target)(/.*)?|/data/.+)?");
-
     /** The names that the driver adds must fit into 63 characters. */
     private static final int MAX_NAME = 40;
 
@@ -47,21 +41,27 @@ final class WorkloadFindings {
         all.controllers(objects.list(Kind.AUTOSCALER));
         all.networkPolicies(objects.list(Kind.NETWORK_POLICY));
         all.shape();
-        all.images(target, objects);
+        all.images(target);
+        if (objects.find(Kind.DISRUPTION_BUDGET, "").isEmpty()) {
+            all.add(
+                    "kubernetes-version",
+                    "the cluster has no policy/v1, so it is older than Kubernetes 1.21",
+                    "upgrade Kubernetes first, or " + Finding.OTHER_WAYS);
+        }
         all.findings.removeIf(
                 one -> ACCEPTABLE.contains(one.check()) && accepted.contains(one.check()));
         return all.findings;
     }
 
     private void controllers(List<JsonNode> autoscalers) {
-        JsonNode metadata = workload.statefulSet().path("metadata");
+        JsonNode metadata = workload.json().path("metadata");
         for (JsonNode owner : metadata.path("ownerReferences")) {
             add(
                     "operator",
-                    "the StatefulSet belongs to the %s %s, whose operator would undo each step"
+                    "the workload belongs to the %s %s, whose operator would undo each step"
                             .formatted(Json.text(owner, "/kind"), Json.text(owner, "/name")),
                     "scale the operator to 0, and remove metadata.ownerReferences of the"
-                            + " StatefulSet");
+                            + " workload");
         }
         Stream.of(
                         metadata.path("labels").propertyNames().stream(),
@@ -75,13 +75,13 @@ final class WorkloadFindings {
                         mark ->
                                 add(
                                         "gitops",
-                                        "a GitOps controller manages the StatefulSet (%s), and a sync would restore the old release"
+                                        "a GitOps controller manages the workload (%s), and a sync would restore the old release"
                                                 .formatted(mark),
                                         "suspend its sync until the final manifest is in Git, and"
                                                 + " say so with --accept gitops"));
         for (JsonNode autoscaler : autoscalers) {
             JsonNode target = autoscaler.at("/spec/scaleTargetRef");
-            if (Json.text(target, "/kind").equals("StatefulSet")
+            if (Json.text(target, "/kind").equals(workload.kind().title)
                     && Json.text(target, "/name").equals(workload.name())) {
                 add(
                         "autoscaler",
@@ -108,28 +108,34 @@ final class WorkloadFindings {
     }
 
     private void shape() {
-        JsonNode set = workload.statefulSet();
-        if (workload.isSingleServer()) {
-            if (!workload.keepsData()) {
-                add(
-                        "no-claim",
-                        "no claim keeps %s, so a new pod would have none of this server's data"
-                                .formatted(Workload.DATA),
-                        "start a server with a claim, and carry everything to it with catamaran"
-                                + " migrate --include all");
-            }
-        } else if (workload.replicas() < 3 || workload.variable("MODE").equals("standalone")) {
+        JsonNode set = workload.json();
+        boolean isDeployment = workload.kind() == Kind.DEPLOYMENT;
+        if (!workload.isSingleServer()
+                && (isDeployment
+                        || workload.replicas() < 3
+                        || workload.variable("MODE").equals("standalone"))) {
             add(
                     "no-cluster",
-                    "the StatefulSet is neither one standalone server nor a cluster of three or"
-                            + " more",
-                    "see catamaran plan");
+                    isDeployment
+                            ? "the Deployment is not one server with MODE=standalone, and its pods"
+                                    + " have no lasting names"
+                            : "the StatefulSet is neither one standalone server nor a cluster of"
+                                    + " three or more",
+                    Finding.OTHER_WAYS);
+        }
+        if (isDeployment
+                && (set.at("/spec/paused").asBoolean(false)
+                        || set.at("/status/replicas").asInt(0) > workload.replicas())) {
+            add(
+                    "rollout",
+                    "a rollout of the Deployment is paused or has not ended",
+                    "finish it, or undo it");
         }
         if (!workload.isSingleServer()
                 && workload.variable("EMBEDDED_STORAGE").equals("embedded")) {
             add(
                     "embedded-storage",
-                    "the servers keep their configuration in embedded storage",
+                    "the cluster keeps its configuration in embedded Derby",
                     "move it to MySQL first, with catamaran schema import-derby");
         }
         // the current revision lags until the last pod is ready, which a chart may delay by minutes
@@ -146,7 +152,11 @@ final class WorkloadFindings {
         for (String key : List.of("command", "args")) {
             unsupported(nacos.has(key), "sets " + key);
         }
-        for (String key : List.of("hostNetwork", "hostPID", "shareProcessNamespace")) {
+        // the trial has a network of its own, but members would be called by their pods' names
+        unsupported(
+                !workload.isSingleServer() && pod.path("hostNetwork").asBoolean(false),
+                "sets hostNetwork");
+        for (String key : List.of("hostPID", "shareProcessNamespace")) {
             unsupported(pod.path(key).asBoolean(false), "sets " + key);
         }
         unsupported(
@@ -161,35 +171,12 @@ final class WorkloadFindings {
         for (JsonNode mount : nacos.path("volumeMounts")) {
             String path = Workload.mountPath(mount);
             unsupported(
-                    UNSUPPORTED_MOUNT.matcher(path).matches(),
+                    MountPoints.isUnsupported(path),
                     "mounts %s, which the next images cannot share".formatted(path));
         }
     }
 
-    private void images(Kubernetes target, ObjectReader objects)
-            throws IOException, InterruptedException {
-        String image = Json.text(workload.nacos(), "/image");
-        if (!image.isEmpty() && ImageName.floats(image)) {
-            String running =
-                    objects.find(Kind.POD, workload.name() + "-0")
-                            .map(pod -> pod.at("/status/containerStatuses"))
-                            .map(all -> Json.named(all, workload.container()))
-                            .map(one -> Json.text(one, "/imageID").replaceFirst(".*://", ""))
-                            .filter(id -> id.contains("@"))
-                            .orElse("NAME:VERSION");
-            add(
-                    "floating-image",
-                    "the image is '%s', so a new pod could start another release".formatted(image),
-                    ("name the running image, which restarts nothing: kubectl -n %1$s patch"
-                         + " statefulset %2$s -p"
-                         + " '{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\",\"rollingUpdate\":null}}}'"
-                         + " && kubectl -n %1$s set image statefulset/%2$s %3$s=%4$s")
-                            .formatted(
-                                    target.namespace(),
-                                    workload.name(),
-                                    workload.container(),
-                                    running));
-        }
+    private void images(Kubernetes target) {
         for (String next : List.of(target.image(), target.nacos2Image())) {
             if (ImageName.floats(next)) {
                 add(
@@ -202,7 +189,7 @@ final class WorkloadFindings {
 
     private void unsupported(boolean applies, String what) {
         if (applies) {
-            add("unsupported", "the StatefulSet " + what, Finding.OTHER_WAYS);
+            add("unsupported", "the " + workload.kind().title + " " + what, Finding.OTHER_WAYS);
         }
     }
 

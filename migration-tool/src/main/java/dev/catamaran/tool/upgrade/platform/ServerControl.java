@@ -57,6 +57,9 @@ public interface ServerControl extends PlatformInspector {
     /** Hands the servers back to the operator, after an upgrade or a rollback. */
     default void finish(Request request) throws IOException, InterruptedException {}
 
+    /** Works on the operator's machine. */
+    Cleanup cleanup();
+
     /** The end of a started server's log, if its process has ended. */
     Optional<String> logIfEnded(Request request, ServerRole server)
             throws IOException, InterruptedException;

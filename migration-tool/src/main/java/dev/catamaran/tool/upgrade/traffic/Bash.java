@@ -1,9 +1,9 @@
 package dev.catamaran.tool.upgrade.traffic;
 
-import dev.catamaran.tool.upgrade.platform.Resources;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

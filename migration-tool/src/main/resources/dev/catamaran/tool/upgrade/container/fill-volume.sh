@@ -5,7 +5,7 @@ set -e
 cd /home/nacos/data
 if [ -n "$(ls -A)" ]; then
     aside=$(mktemp -d replaced-XXXXXX)
-    find . -mindepth 1 -maxdepth 1 ! -name 'replaced-*' -exec mv -t "$aside" {} +
+    find . -mindepth 1 -maxdepth 1 ! -name 'replaced-*' ! -name lost+found -exec mv -t "$aside" {} +
 fi
 tar -x -f - "$@"
 sync -f .

@@ -1,18 +1,20 @@
-# Written by catamaran upgrade init from the running StatefulSet. Next:
+# Written by catamaran upgrade init from the running servers. Next:
 #   catamaran upgrade check THIS-FILE
 #   catamaran upgrade THIS-FILE
 # With logins on, set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's.
-# Do not apply a manifest or upgrade a chart of this StatefulSet until the upgrade has ended.
+# Do not apply a manifest or upgrade a chart of these servers until the upgrade has ended.
 platform: kubernetes
 kubernetes:
   context: %s
   namespace: %s
-  statefulset: %s
+  %s: %s
   container: %s
   image: %s
   nacos2-image: %s
-  # Of the claim for the driver's journal and the backups; "" is the default class.
+  # Of the claim for the driver's journal and the backups, and of one for a single server that has none;
+  # "" is the default class.
   storage-class: ""
+  storage-size: 5Gi
   # Gets the report, and the manifest to use afterwards.
   dir: catamaran-upgrade
 

@@ -99,11 +99,9 @@ class ComposeTest {
             delimiter = '|',
             textBlock =
                     """
-                    nacos:1.4.2        | nacos:latest              | floating-image
-                    nacos:1.4.2        | nacos                     | floating-image
                     "restart"          | "entrypoint"              | unsupported
                     "restart"          | "network_mode"            | unsupported
-                    /home/nacos/init.d/c | /home/nacos/conf        | unsupported
+                    /home/nacos/init.d/c | /home/nacos/bin         | unsupported
                     /home/nacos/logs   | /home/nacos/data/protocol | unsupported
                     "bind", "source": "/srv/logs1", "target": "/home/nacos/logs" | "tmpfs", "target": "/home/nacos/data" | data-volatile
                     ipv4_address       | priority                  | address
@@ -286,5 +284,39 @@ class ComposeTest {
         assertThatThrownBy(() -> UpgradeFileReader.parse("u", FILE.replace(right, wrong)))
                 .isInstanceOf(InvalidFileException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aFloatingTagTheHostsNetworkAndAMountedConfAreOrdinary() throws Exception {
+        String project =
+                PROJECT.replace("nacos:1.4.2", "nacos")
+                        .replace("\"restart\": \"always\"", "\"network_mode\": \"host\"")
+                        .replace("init.d/c", "conf");
+        assertThat(checks(project, CONTAINER.replace("init.d/c", "conf"))).isEmpty();
+
+        ComposeModel helpers = saved(project).helpers("nacos1");
+        assertThat(helpers.variables(Workspace.TRIAL))
+                .containsEntry("NACOS_APPLICATION_PORT", "8868");
+        assertThat(helpers.mounts(Workspace.TRIAL))
+                .as("the trial would overwrite cluster.conf")
+                .contains("/home/nacos/conf/application.properties")
+                .doesNotContain("/home/nacos/conf");
+    }
+
+    @Test
+    void theChangesToTheOperatorsFileHoldNoSecretAndNothingThatItHas() throws Exception {
+        Workspace workspace = saved(PROJECT.replace("\"MASK\": \"0o17\"", "\"JVM_XMX\": \"700m\""));
+        workspace.writeChanges();
+
+        assertThat(workspace.saved().read("compose.changes.yaml"))
+                .contains(
+                        "image: nacos:2",
+                        "9851",
+                        "p_nacos1-data",
+                        "${NACOS_AUTH_TOKEN_OF_NACOS1?",
+                        "$${NACOS_AUTH_TOKEN}")
+                .doesNotContain(FakeContainer.TOKEN, " word", "one-of-us", "JVM_XMX", "restart");
+        assertThat(workspace.saved().read("secrets.env"))
+                .contains("MYSQL_SERVICE_PASSWORD_OF_NACOS1=\"pa\\$\\$ word\"");
     }
 }

@@ -98,8 +98,12 @@ class ContainerSettingsTest {
         ContainerSettings settings = container.read();
         assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
         assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
-                .contains("expireInstance\":\"false", "userAgentAuthWhite\":\"true")
+                .contains(
+                        "expireInstance\":\"false",
+                        "userAgentAuthWhite\":\"${NACOS_AUTH_USER_AGENT")
                 .doesNotContain("param.check");
+        assertThat(settings.nacos2())
+                .containsEntry("NACOS_AUTH_USER_AGENT_AUTH_WHITE_ENABLE", "true");
     }
 
     @Test
@@ -108,7 +112,8 @@ class ContainerSettingsTest {
         container.variables.putAll(container.read().nacos2());
         container.options.remove("-Dnacos.config.retention.days=7");
         container.version = "2.5.1";
-        ContainerSettings settings = container.read().forRelease("3.0.3", Optional.empty());
+        ContainerSettings settings =
+                container.read().forRelease("3.0.3", Optional.empty(), List.of());
         assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
         assertThat(settings.nacos2()).containsEntry("NACOS_AUTH_TOKEN", TOKEN);
         assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
@@ -218,7 +223,7 @@ class ContainerSettingsTest {
     private Map<String, String> variablesOfNacos3(Path workspace) throws Exception {
         Path saved = workspace.resolve("settings.json");
         AuthSecretSeed.create(saved);
-        return container.read().forRelease("3.0.3", AuthSecretSeed.read(saved)).nacos2();
+        return container.read().forRelease("3.0.3", AuthSecretSeed.read(saved), List.of()).nacos2();
     }
 
     @Test
@@ -233,5 +238,41 @@ class ContainerSettingsTest {
         container.options.addAll(List.of("-Dserver.tomcat.basedir=", "-Dnacos.standalone=true"));
         assertThat(container.read().nacos2().get("SPRING_APPLICATION_JSON"))
                 .contains("basedir\":\"file:.", "datasource.platform\":\"\"");
+    }
+
+    @Test
+    void mountedFilesKeepTheirKeys() throws Exception {
+        List<String> mounts = List.of("/home/nacos/conf", "/home/nacos/init.d/custom.properties");
+        ContainerSettings settings = container.read().forRelease("2.5.1", Optional.empty(), mounts);
+
+        assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
+                .contains(
+                        "optional:file:/home/nacos/init.d/custom.properties",
+                        "${db.password}",
+                        "${nacos.core.auth.default.token.secret.key}")
+                .doesNotContain("exposure.include", "identity");
+        assertThat(settings.trial().get("SPRING_APPLICATION_JSON"))
+                .contains("exposure.include", "identity");
+        assertThat(settings.mountedFilesNote(mounts))
+                .get()
+                .asString()
+                .contains("nacos.core.auth.enabled")
+                .doesNotContain("db.password");
+
+        container.version = "2.5.1";
+        container.options.removeIf(option -> option.contains("spring.config"));
+        container.variables.putAll(settings.nacos2());
+        assertThat(container.read().nacos2().get("SPRING_APPLICATION_JSON"))
+                .as("the next upgrade")
+                .contains("exposure.include");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"C POSIX en_US.utf8, en_US.UTF-8", "C C.utf8 en_US.utf8, C.UTF-8", "'', C.UTF-8"})
+    void theLocaleIsOneThatTheImageHas(String listed, String chosen) throws Exception {
+        ContainerShell image =
+                (script, out) -> out.write(listed.replace(' ', '\n').getBytes(UTF_8));
+        assertThat(container.read().withLocale(image.utf8Locale()).nacos2())
+                .containsEntry("LC_ALL", chosen);
     }
 }

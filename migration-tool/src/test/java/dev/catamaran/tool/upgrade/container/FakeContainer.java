@@ -90,10 +90,10 @@ public final class FakeContainer implements ContainerShell {
                 HOME + "/conf/cluster.conf",
                 bytes("nacos1:8848\nnacos2:8848\nnacos3:8848\n"),
                 jar,
-                jar());
+                jar(version));
     }
 
-    private byte[] jar() throws IOException {
+    public static byte[] jar(String version) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         manifest.getMainAttributes().putValue("Start-Class", "com.alibaba.nacos.Nacos");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -266,11 +267,11 @@ class NodeScriptTest {
         inPlace("stop-catamaran", "prepare-nacos2", "start-nacos2");
         assertStarts("old given", "member", "new cluster");
 
-        cleanUp(IN_PLACE, Set.of(HostsCleanup.Kind.PROGRAMS, HostsCleanup.Kind.SECRETS));
+        cleanUp(IN_PLACE, Set.of(Cleanup.Kind.PROGRAMS, Cleanup.Kind.SECRETS));
         assertThat(root.resolve("upgrade").toFile().list())
                 .containsOnly(".catamaran-dir", "backup", "before-2");
         assertThat(bash(IN_PLACE + action("stop-nacos2")).error()).contains("has been cleaned up");
-        cleanUp(IN_PLACE, Set.of(HostsCleanup.Kind.values()));
+        cleanUp(IN_PLACE, Set.of(Cleanup.Kind.values()));
         assertThat(root.toFile().list()).doesNotContain("upgrade", "nacos-2");
         prepare("env -u JAVA_HOME nacos/bin/startup.sh");
         assertStarts("old given", "member", "new cluster", "new cluster");
@@ -349,7 +350,7 @@ class NodeScriptTest {
                         + "touch upgrade/notes.txt; echo '# Written by catamaran upgrade.'"
                         + " >$units/catamaran.service; systemctl enable catamaran");
         assertStarts("old given");
-        cleanUp("layout=separate; ", Set.of(HostsCleanup.Kind.values()));
+        cleanUp("layout=separate; ", Set.of(Cleanup.Kind.values()));
         prepare("layout=separate; " + action("remove-leftovers $dir/java $dir/notes.txt"));
         assertThat(root.resolve("upgrade").toFile().list())
                 .containsOnly(".catamaran-dir", "java", "notes.txt");
@@ -357,11 +358,11 @@ class NodeScriptTest {
         assertThat(root.resolve(UNITS + "catamaran.service")).doesNotExist();
     }
 
-    private void cleanUp(String variables, Set<HostsCleanup.Kind> kinds) throws Exception {
+    private void cleanUp(String variables, Set<Cleanup.Kind> kinds) throws Exception {
         String paths =
                 HostsCleanup.parse("a", bash(variables + action("leftovers")).out()).stream()
                         .filter(one -> one.isRemovable(kinds))
-                        .map(HostsCleanup.Leftover::path)
+                        .map(Cleanup.Leftover::path)
                         .collect(Collectors.joining(" "));
         prepare(variables + action("remove-leftovers " + paths));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -52,7 +53,7 @@ class ApiClientTest {
                         SSLContext.getDefault(),
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                         Files.writeString(folder.resolve("token"), "abc\n"),
-                        "shop",
+                        new Kubernetes("", "shop", "nacos", false, "", "", "", "", "", ""),
                         Duration.ofMinutes(1));
     }
 

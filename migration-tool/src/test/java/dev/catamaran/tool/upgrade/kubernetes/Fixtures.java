@@ -17,7 +17,17 @@ final class Fixtures {
     static final String TOKEN = "a-token-secret-that-must-not-show";
 
     static final Kubernetes TARGET =
-            new Kubernetes("", "prod", "nacos", "server", "", "out", "catamaran:1", "nacos:2.5.1");
+            new Kubernetes(
+                    "",
+                    "prod",
+                    "nacos",
+                    false,
+                    "server",
+                    "",
+                    "",
+                    "out",
+                    "catamaran:1",
+                    "nacos:2.5.1");
 
     static final List<String> NODES =
             IntStream.range(0, 3).mapToObj(n -> "nacos-" + n + ".peers.prod.svc:8848").toList();
@@ -110,5 +120,14 @@ final class Fixtures {
 
     static PodTemplates templates(ObjectNode set) {
         return new PodTemplates(new Workload(set, "server"), TARGET, NODES);
+    }
+
+    /** A single server without a claim. */
+    static ObjectNode deployment() {
+        ObjectNode deployment = plain().put("kind", "Deployment");
+        ObjectNode spec = deployment.withObject("/spec").put("replicas", 1);
+        spec.set("strategy", spec.remove("updateStrategy"));
+        server(deployment).withArrayProperty("envFrom").add(yaml("configMapRef: {name: nacos}"));
+        return deployment;
     }
 }

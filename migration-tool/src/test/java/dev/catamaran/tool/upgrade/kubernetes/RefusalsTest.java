@@ -78,7 +78,7 @@ class RefusalsTest {
                 .add(yaml("{name: EMBEDDED_STORAGE, value: embedded}"));
         server(set)
                 .withArrayProperty("volumeMounts")
-                .add(yaml("{name: all, mountPath: /home/nacos/conf}"));
+                .add(yaml("{name: all, mountPath: /home/nacos/bin}"));
         objects.put(
                 Kind.AUTOSCALER, yaml("spec: {scaleTargetRef: {kind: StatefulSet, name: nacos}}"));
         objects.put(Kind.NETWORK_POLICY, yaml("spec: {podSelector: {}}"));
@@ -89,8 +89,7 @@ class RefusalsTest {
             "network-policy",
             "embedded-storage",
             "rollout",
-            "unsupported",
-            "floating-image"
+            "unsupported"
         };
 
         assertThat(findings()).extracting(Finding::check).containsExactly(all);
@@ -98,23 +97,6 @@ class RefusalsTest {
                 .extracting(Finding::check)
                 .hasSize(all.length - 2)
                 .doesNotContain("gitops", "network-policy");
-    }
-
-    @Test
-    void theRemedyForLatestNamesTheRunningDigest() throws Exception {
-        server(set).put("image", "nacos:latest");
-        objects.put(
-                Kind.POD,
-                yaml(
-                        "status: {containerStatuses: [{name: server, imageID:"
-                                + " 'docker-pullable://nacos@sha256:12ab'}]}"));
-
-        assertThat(findings())
-                .singleElement()
-                .extracting(Finding::remedy)
-                .asString()
-                .contains("OnDelete")
-                .endsWith("server=nacos@sha256:12ab");
     }
 
     @Test

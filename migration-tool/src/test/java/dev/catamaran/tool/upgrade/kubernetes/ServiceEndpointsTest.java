@@ -75,7 +75,7 @@ class ServiceEndpointsTest {
                         SSLContext.getDefault(),
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                         Files.writeString(folder.resolve("token"), "abc"),
-                        "prod",
+                        Fixtures.TARGET,
                         Duration.ofMinutes(1));
     }
 

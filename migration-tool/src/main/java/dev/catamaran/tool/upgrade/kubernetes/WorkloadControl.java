@@ -10,12 +10,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes the StatefulSet and the objects around it. Its strategy is OnDelete meanwhile, so a new
- * template restarts nothing. Every change can be repeated.
+ * Changes the StatefulSet or Deployment and the objects around it. A StatefulSet's strategy is
+ * OnDelete meanwhile, so a new template restarts nothing. A Deployment's is Recreate, so a new
+ * template replaces its pod. Every change can be repeated.
  */
-record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) {
+record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
-    private static final JsonNode ON_DELETE = Json.of(Map.of("type", "OnDelete"));
+    private JsonNode interimStrategy() {
+        return Json.of(
+                Map.of("type", workload().kind() == Kind.DEPLOYMENT ? "Recreate" : "OnDelete"));
+    }
 
     private Workload workload() {
         return templates.workload();
@@ -30,11 +34,15 @@ record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) 
         for (JsonNode service : workload().ownServices(api.list(Kind.SERVICE))) {
             patchService(service, false);
         }
-        ObjectNode budget = Kind.DISRUPTION_BUDGET.named(names().upgrade());
-        budget.putObject("spec")
-                .put("maxUnavailable", 0)
-                .set("selector", workload().statefulSet().at("/spec/selector"));
-        api.apply(Kind.DISRUPTION_BUDGET, budget);
+        api.apply(
+                Kind.DISRUPTION_BUDGET,
+                budget(names().upgrade(), workload().json().at("/spec/selector")));
+    }
+
+    static JsonNode budget(String name, JsonNode selector) {
+        ObjectNode budget = Kind.DISRUPTION_BUDGET.named(name);
+        budget.putObject("spec").put("maxUnavailable", 0).set("selector", selector);
+        return budget;
     }
 
     void patchService(JsonNode service, boolean dryRun) throws IOException, InterruptedException {
@@ -47,7 +55,7 @@ record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) 
     /** From now on, a new pod comes from this template. */
     void use(PodTemplates.WithSecret next, String secretName)
             throws IOException, InterruptedException {
-        JsonNode current = api.get(Kind.STATEFUL_SET, workload().name());
+        JsonNode current = api.get(workload().kind(), workload().name());
         if (PodTemplates.digest(current.at("/spec/template"))
                 .equals(PodTemplates.digest(next.template()))) {
             return;
@@ -61,11 +69,11 @@ record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) 
             api.apply(Kind.CONFIG_MAP, choices);
         }
         long generation =
-                set(next.template(), ON_DELETE, false).at("/metadata/generation").asLong();
+                set(next.template(), interimStrategy(), false).at("/metadata/generation").asLong();
         waiter.until(
                 "the StatefulSet's controller",
                 () ->
-                        api.get(Kind.STATEFUL_SET, workload().name())
+                        api.get(workload().kind(), workload().name())
                                                 .at("/status/observedGeneration")
                                                 .asLong(0)
                                         >= generation
@@ -75,17 +83,17 @@ record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) 
 
     /** Asks the API server whether it would take a template. */
     void tryTemplate(JsonNode template) throws IOException, InterruptedException {
-        set(template, ON_DELETE, true);
+        set(template, interimStrategy(), true);
     }
 
     private JsonNode set(JsonNode template, JsonNode strategy, boolean dryRun)
             throws IOException, InterruptedException {
         return api.patch(
-                Kind.STATEFUL_SET,
+                workload().kind(),
                 workload().name(),
                 Json.of(
                         List.of(
-                                add("/spec/updateStrategy", strategy),
+                                add("/spec/" + workload().strategyKey(), strategy),
                                 add("/spec/template", template))),
                 dryRun);
     }
@@ -109,8 +117,21 @@ record StatefulSetControl(ApiClient api, Waiter waiter, PodTemplates templates) 
         JsonNode template = nacos2.orElse(workload().template());
         // a rolling update would replace any other pod at once, without waiting for its records
         boolean current =
-                pods.stream().allMatch(pod -> pod.digest().equals(PodTemplates.digest(template)));
-        set(template, current ? workload().strategy() : ON_DELETE, false);
+                pods.stream().allMatch(pod -> pod.digest().equals(PodTemplates.digest(template)))
+                        && (nacos2.isPresent()
+                                || pods.size() == 1
+                                || WorkloadEdits.declaredSpec(workload())
+                                        .path("template")
+                                        .equals(template));
+        // without the budget no pod was replaced, and the saved template may differ from the
+        // operator's
+        if (api.find(Kind.DISRUPTION_BUDGET, names().upgrade()).isPresent()) {
+            JsonNode live = api.get(workload().kind(), workload().name()).at("/spec/template");
+            set(
+                    workload().kind() == Kind.DEPLOYMENT ? live : template,
+                    current ? workload().strategy() : interimStrategy(),
+                    false);
+        }
         api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());
         if (pods.stream().noneMatch(Pod::isTransitional)) {
             api.delete(Kind.CONFIG_MAP, names().servers());

@@ -1,0 +1,83 @@
+package dev.catamaran.tool.upgrade.container;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The smallest change to the operator's Compose file, as a file to lay over it. Secrets are only
+ * referred to.
+ */
+public final class ComposeChanges {
+    private static final String FILE = "compose.changes.yaml";
+    private static final String SECRETS = "secrets.env";
+
+    /** A secret in a URL, or one that settings in JSON hold themselves. */
+    private static final Pattern HOLDS_SECRET =
+            Pattern.compile(
+                    "(?i)password=|//[^/\"]*@|(pass|pwd|secret|credential|token\\b(?!\\.)|key\\b|identity)[^\"]*\":\"(?!\\$\\{)");
+
+    private final ObjectNode root = JsonMapper.shared().createObjectNode();
+    private final StringBuilder secrets = new StringBuilder();
+
+    /**
+     * Adds what changes in one service.
+     *
+     * @param own the variables that the service has
+     * @param wanted the variables to lay over them
+     * @param ports the entries to add to {@code ports}
+     * @param volume the external volume that has got the data
+     */
+    public void add(
+            String name,
+            String image,
+            Map<String, String> own,
+            Map<String, String> wanted,
+            List<?> ports,
+            Optional<String> volume) {
+        ObjectNode service =
+                root.withObjectProperty("services").putObject(name).put("image", image);
+        new TreeMap<>(wanted)
+                .forEach(
+                        (variable, value) -> {
+                            if (!value.equals(own.get(variable))) {
+                                service.withObjectProperty("environment")
+                                        .put(variable, shown(name, variable, value));
+                            }
+                        });
+        if (!ports.isEmpty()) {
+            service.set("ports", JsonMapper.shared().valueToTree(ports));
+        }
+        volume.ifPresent(
+                one -> {
+                    service.putArray("volumes").add(one + ":" + EnginePlatform.DATA);
+                    root.withObjectProperty("volumes").putObject(one).put("external", true);
+                });
+    }
+
+    private String shown(String service, String variable, String value) {
+        if (!variable.matches(".*(PASSWORD|TOKEN|IDENTITY_VALUE)")
+                && !HOLDS_SECRET.matcher(value).find()) {
+            return value.replace("$", "$$");
+        }
+        String name = variable + "_OF_" + service.toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
+        secrets.append("%s=\"%s\"\n".formatted(name, value.replaceAll("[\\\\\"$]", "\\\\$0")));
+        return "${%s?add %s to .env}".formatted(name, SECRETS);
+    }
+
+    /** Writes the two files, whose names begin with the prefix, and says what to do with them. */
+    public String write(SavedFiles saved, String prefix) throws IOException {
+        saved.write(
+                prefix + FILE,
+                "# What the upgrade has changed. It holds no secret.\n" + YamlText.of(root));
+        saved.write(prefix + SECRETS, secrets.toString());
+        return "To keep your own Compose file, merge %s into it, and append %s to its .env."
+                .formatted(saved.folder().resolve(prefix + FILE), prefix + SECRETS);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Lists and removes what an upgrade has left in the driver's folder and on the engines. The files
+ * that the operator uses from now on stay.
+ */
+public record EngineCleanup(EnginePlatform platform) implements Cleanup {
+
+    /** Where a data folder keeps the files of the earlier releases. */
+    public static final String OLD_DATA = EnginePlatform.DATA + "/catamaran-releases";
+
+    /** Prints the size of {@link #OLD_DATA} in MB, or nothing. */
+    public static final String OLD_DATA_SIZE =
+            "[ ! -d %1$s ] || du -sm %1$s | cut -f 1".formatted(OLD_DATA);
+
+    private static final String LOCAL = "driver";
+
+    @Override
+    public List<Leftover> list() throws IOException, InterruptedException {
+        List<Leftover> all = new ArrayList<>();
+        // a single server can return after its upgrade, from the saved settings
+        Kind settings = platform.file.nodes().size() == 1 ? Kind.OLD_RELEASE : Kind.SECRETS;
+        addLocal(all, settings, "project.json", "secret-seed");
+        addLocal(all, Kind.SECRETS, "compose.helpers.yaml", "compose.catamaran.yaml");
+        addLocal(all, Kind.BACKUPS, "backup");
+        for (String address : platform.file.addresses()) {
+            String name = platform.name(address);
+            addLocal(
+                    all,
+                    settings,
+                    name + ".container.json",
+                    name + ".settings.json",
+                    name + ".run.json");
+            Container container = platform.existing(address);
+            if (container.variables().containsKey(ProcessSettings.VARIABLE)) {
+                throw new IOException(
+                        address
+                                + " runs a member, which needs these files. Finish the upgrade or"
+                                + " roll it back first");
+            }
+            String size = platform.engine(address).shell(container).text(OLD_DATA_SIZE).strip();
+            if (!size.isEmpty()) {
+                all.add(
+                        new Leftover(
+                                address, Kind.OLD_RELEASE, false, Long.parseLong(size), OLD_DATA));
+            }
+        }
+        return all;
+    }
+
+    private void addLocal(List<Leftover> all, Kind kind, String... names) throws IOException {
+        for (String name : names) {
+            Path file = platform.saved.folder().resolve(name);
+            if (!Files.notExists(file)) {
+                try (Stream<Path> tree = Files.walk(file)) {
+                    all.add(
+                            new Leftover(
+                                    LOCAL,
+                                    kind,
+                                    false,
+                                    tree.mapToLong(one -> one.toFile().length()).sum() >> 20,
+                                    file.toString()));
+                }
+            }
+        }
+    }
+
+    @Override
+    public void remove(List<Leftover> chosen, Consumer<String> log)
+            throws IOException, InterruptedException {
+        for (Leftover one : chosen) {
+            log.accept("removing " + one.path());
+            if (one.node().equals(LOCAL)) {
+                HomeCopy.remove(Path.of(one.path()));
+            } else {
+                platform.engine(one.node())
+                        .shell(platform.existing(one.node()))
+                        .text("rm -r " + OLD_DATA);
+            }
+        }
+    }
+}

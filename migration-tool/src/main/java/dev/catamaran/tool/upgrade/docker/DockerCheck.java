@@ -1,0 +1,311 @@
+package dev.catamaran.tool.upgrade.docker;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.EngineCheck;
+import dev.catamaran.tool.upgrade.container.EnginePlatform;
+import dev.catamaran.tool.upgrade.container.MountPoints;
+import dev.catamaran.tool.upgrade.container.SavedFiles;
+import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** Checks that each container can be replaced by one with the same options. */
+final class DockerCheck extends EngineCheck {
+
+    /**
+     * A line of {@code docker diff} for a file that the way back needs. The start script writes
+     * cluster.conf.
+     */
+    private static final Pattern EDITED =
+            Pattern.compile(
+                    "(?m)^[AC] ("
+                            + HOME
+                            + "/(conf|init\\.d|bin|plugins)/(?!cluster\\.conf).+\\.\\w+)$");
+
+    private final DockerHosts hosts;
+    private final List<String> via;
+    private final Map<String, Container> containers = new LinkedHashMap<>();
+
+    DockerCheck(DockerHosts hosts, List<String> via) throws IOException, InterruptedException {
+        super(hosts.docker(), hosts.engines());
+        this.hosts = hosts;
+        this.via = via;
+        for (DockerEngine engine : hosts.engines()) {
+            engine.requireUsable();
+        }
+    }
+
+    @Override
+    protected boolean runsOwnImage(String address) throws IOException, InterruptedException {
+        return hosts.container(address).filter(one -> via.contains(one.imageName())).isEmpty();
+    }
+
+    @Override
+    protected void node(String address) throws IOException, InterruptedException {
+        DockerEngine engine = hosts.engine(address);
+        Container container = hosts.container(address).filter(Container::isRunning).orElse(null);
+        if (container == null) {
+            add(
+                    address,
+                    "no-container",
+                    "%s has no running container %s"
+                            .formatted(engine, hosts.docker().at(address).name()),
+                    "start it, or run catamaran upgrade init again");
+            return;
+        }
+        containers.put(address, container);
+        Member member = DockerHosts.member(address);
+        readSettings(member, engine, container);
+        boolean direct = engine.isLocal() && isSingle();
+        requireReachable(
+                member,
+                direct || !hosts.usesMachineAddress(address, container)
+                        ? container.addresses().stream().findFirst().orElse(member.host())
+                        : member.host());
+        findings.addAll(obstacles(member, container, engine.containers()));
+        Set<Integer> used = engine.usedPorts();
+        for (String entry : addedPorts(address, container)) {
+            int port = Integer.parseInt(entry.replaceFirst("(.*:|)(\\d+):\\d+", "$2"));
+            if (port > 65_535 || used.contains(port)) {
+                add(
+                        address,
+                        "port-taken",
+                        "Nacos 2.x will be called at port %d of its machine, which is not free"
+                                .formatted(port),
+                        "free it");
+            } else {
+                notes.add(
+                        "%s: port %d will be published too, for Nacos 2.x."
+                                .formatted(address, port));
+            }
+        }
+    }
+
+    private boolean isSingle() {
+        return hosts.docker().containers().size() == 1;
+    }
+
+    private ContainerDefinition definition(String address, Container container)
+            throws IOException, InterruptedException {
+        return RunOptions.definitionOf(container, hosts.engine(address).imageConfig(container));
+    }
+
+    private List<String> addedPorts(String address, Container container)
+            throws IOException, InterruptedException {
+        boolean forPeers = !isSingle() && hosts.usesMachineAddress(address, container);
+        int port = DockerInit.portInside(container, DockerHosts.member(address).port());
+        return definition(address, container)
+                .missingPorts(port, forPeers ? List.of(1000, 1001, -1000) : List.of(1000));
+    }
+
+    /** What would stop the upgrade, given all containers of the engine. */
+    static List<Finding> obstacles(Member node, Container container, List<Container> all) {
+        List<Finding> found = new ArrayList<>();
+        JsonNode host = container.json().path("HostConfig");
+        BiConsumer<String, String> refuse =
+                (check, what) ->
+                        found.add(
+                                new Finding(
+                                        node.toString(),
+                                        check,
+                                        "the container " + container + " " + what,
+                                        Finding.OTHER_WAYS));
+        if (host.path("AutoRemove").asBoolean(false)) {
+            refuse.accept(
+                    "supervisor",
+                    "was started with --rm, so its stop removes it, and whatever started it may do"
+                            + " so again");
+        }
+        if (container.json().at("/Config/Labels").propertyNames().stream()
+                .anyMatch(
+                        label ->
+                                label.matches(
+                                        "(com\\.docker\\.swarm|io\\.kubernetes|com\\.hashicorp\\.nomad)\\..*"))) {
+            refuse.accept(
+                    "supervisor",
+                    "belongs to an orchestrator, which would start the old release again");
+        }
+        if (!container.runsAsRoot() || host.path("ReadonlyRootfs").asBoolean(false)) {
+            refuse.accept(
+                    "unsupported", "does not run as root with writable files, as the images need");
+        }
+        if (host.path("NetworkMode").asString("").startsWith("container:")) {
+            refuse.accept("unsupported", "uses the network of another container");
+        }
+        if (host.path("Tmpfs").has(EnginePlatform.DATA)
+                || container.mounts().contains(new Container.Mount(EnginePlatform.DATA, "", ""))) {
+            refuse.accept("data-volatile", "has its data in memory, so a stop would lose it");
+        }
+        container.mounts().stream()
+                .map(Container.Mount::target)
+                .filter(MountPoints::isUnsupported)
+                .forEach(
+                        path ->
+                                refuse.accept(
+                                        "unsupported",
+                                        "mounts " + path + ", which the next images cannot share"));
+        for (JsonNode network : container.json().at("/NetworkSettings/Networks")) {
+            if (network.path("IPAddress").asString("").equals(node.host())
+                    && network.at("/IPAMConfig/IPv4Address").asString("").isEmpty()) {
+                refuse.accept(
+                        "address", "is listed by an address that a new container may not get");
+            }
+        }
+        for (Container other : all) {
+            JsonNode config = other.json().path("HostConfig");
+            if (config.path("Links").toString().contains("\"/" + container.name() + ":")
+                    || List.of("container:" + container.id(), "container:" + container.name())
+                            .contains(config.path("NetworkMode").asString(""))) {
+                found.add(
+                        new Finding(
+                                node.toString(),
+                                "linked-container",
+                                "%s is tied to this very container by --link or --network"
+                                        .formatted(other),
+                                "put both on a network with docker network connect, and recreate %s without that option"
+                                        .formatted(other)));
+            }
+        }
+        return found;
+    }
+
+    @Override
+    protected void helpers(UpgradeFile file) throws IOException, InterruptedException {
+        for (Map.Entry<String, Container> node : containers.entrySet()) {
+            DockerEngine engine = hosts.engine(node.getKey());
+            requireFaithfulCopy(node.getKey(), node.getValue());
+            if (node.getValue().usesHostNetwork() || !engine.isLocal()) {
+                requireFreePorts(
+                        engine,
+                        "the trial start",
+                        EnginePlatform.trialPort(file.addresses().stream()));
+            }
+        }
+        String first = file.addresses().get(0);
+        for (Node companion : file.companion().stream().toList()) {
+            Member address = DockerHosts.member(companion.address());
+            Container beside = containers.get(first);
+            if (beside == null
+                    || !hosts.usesMachineAddress(first, beside)
+                    || hosts.container(companion.address()).isPresent()) {
+                continue;
+            }
+            if (!address.host().equals(DockerHosts.member(first).host())) {
+                add(
+                        "",
+                        "companion",
+                        "the companion runs beside the first node",
+                        "give it that node's host, and another port");
+            }
+            requireFreePorts(hosts.engine(first), "the companion", address.port());
+        }
+    }
+
+    /**
+     * Makes a copy that is never started, and reads it back, since docker has more options than
+     * {@link RunOptions} knows.
+     */
+    private void requireFaithfulCopy(String address, Container container)
+            throws IOException, InterruptedException {
+        DockerEngine engine = hosts.engine(address);
+        ContainerDefinition copy =
+                definition(address, container)
+                        .named(container.name() + "-upgrade-copy")
+                        .withImage(container.imageId(), Map.of());
+        // docker would quote the next line of such a value in its error
+        if (copy.variables().values().stream().anyMatch(value -> value.contains("\n"))) {
+            add(
+                    address,
+                    "unsupported",
+                    "a variable of " + container + " has several lines",
+                    Finding.OTHER_WAYS);
+            return;
+        }
+        Output made = engine.attempt(copy.createCommand(), copy.createInput());
+        Container read =
+                engine.container(copy.name())
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "a copy of %s cannot be made: %s"
+                                                        .formatted(container, made.error())));
+        engine.ask(List.of("docker", "rm", read.id()));
+        Set<String> lost = RunOptions.lostIn(read, container);
+        if (!lost.isEmpty()) {
+            add(
+                    address,
+                    "unsupported",
+                    "the next container could not have these options of %s: %s"
+                            .formatted(container, String.join(", ", lost)),
+                    Finding.OTHER_WAYS);
+        }
+    }
+
+    @Override
+    protected void save(SavedFiles saved) throws IOException, InterruptedException {
+        for (Map.Entry<String, Container> node : containers.entrySet()) {
+            String address = node.getKey();
+            Container container = node.getValue();
+            DockerEngine engine = hosts.engine(address);
+            String volume = "";
+            if (container.mounts().stream()
+                    .noneMatch(mount -> mount.target().equals(EnginePlatform.DATA))) {
+                volume = "%s-data-%.8s".formatted(container.name(), container.id());
+                notes.add(
+                        "%s: its container keeps no data, so the records move to the volume %s."
+                                .formatted(address, volume));
+            }
+            new SavedContainer(
+                            container.id(),
+                            definition(address, container),
+                            engine.pinImage(container),
+                            volume,
+                            addedPorts(address, container),
+                            editedFiles(engine, container))
+                    .write(saved, hosts.name(address));
+            notes.add(
+                    "The running image is kept as "
+                            + container.pinnedImage()
+                            + ", for the way back.");
+        }
+    }
+
+    private static byte[] editedFiles(DockerEngine engine, Container container)
+            throws IOException, InterruptedException {
+        List<String> files =
+                EDITED.matcher(engine.ask(List.of("docker", "diff", container.id())))
+                        .results()
+                        .map(line -> line.group(1))
+                        .filter(
+                                file ->
+                                        container.mounts().stream()
+                                                .noneMatch(
+                                                        mount ->
+                                                                Path.of(file)
+                                                                        .startsWith(
+                                                                                mount.target())))
+                        .toList();
+        ByteArrayOutputStream tar = new ByteArrayOutputStream();
+        if (!files.isEmpty()) {
+            engine.shell(container).run("tar -c -f - " + Bash.line(files), tar);
+        }
+        return tar.toByteArray();
+    }
+}

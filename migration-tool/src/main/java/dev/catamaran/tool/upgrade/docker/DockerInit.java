@@ -1,0 +1,266 @@
+package dev.catamaran.tool.upgrade.docker;
+
+import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.EngineCheck;
+import dev.catamaran.tool.upgrade.container.MountPoints;
+import dev.catamaran.tool.upgrade.container.NewFile;
+import dev.catamaran.tool.upgrade.file.DockerRun;
+import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.hosts.Ssh;
+import dev.catamaran.tool.upgrade.live.ProgramRunner;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Resources;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Finds the containers of a server or cluster, and writes their upgrade file.
+ *
+ * @param member where clients reach any of the servers
+ * @param container the name of any server's container; empty to find it by the member's port
+ * @param login the user for ssh; empty for containers on this machine
+ */
+public record DockerInit(
+        ProgramRunner programs,
+        Optional<Member> member,
+        String container,
+        String login,
+        Optional<Path> sshConfig,
+        String image,
+        String nacos2Image,
+        List<String> via)
+        implements NewFile.Source {
+
+    @Override
+    public Finding unreadable(IOException failure) {
+        return EngineCheck.unreadable(false, failure);
+    }
+
+    private DockerEngine engineOf(Member server) {
+        return new DockerEngine(
+                programs,
+                new Ssh(sshConfig),
+                login.isEmpty() ? "" : login + "@" + server.host().replaceAll("[\\[\\]]", ""));
+    }
+
+    @Override
+    public String text(List<Finding> findings) throws IOException, InterruptedException {
+        DockerEngine engine = member.map(this::engineOf).orElse(DockerEngine.local(programs));
+        engine.requireUsable();
+        Optional<Container> found =
+                container.isEmpty()
+                        ? find(member.orElseThrow())
+                        : engine.container(container).filter(Container::isRunning);
+        if (found.isEmpty()) {
+            findings.add(
+                    notFound(
+                            container.isEmpty() ? member.orElseThrow().toString() : container,
+                            engine));
+            return "";
+        }
+        Container named = found.get();
+        ProcessSettings process;
+        try {
+            process =
+                    ContainerSettings.read(
+                                    engine.shell(named),
+                                    named.started(),
+                                    member.orElse(new Member("localhost", Member.DEFAULT_PORT)),
+                                    "any")
+                            .process();
+        } catch (IOException e) {
+            findings.add(ContainerSettings.unreadable(named.name(), e));
+            return "";
+        }
+        Map<Member, Container> nodes = new LinkedHashMap<>();
+        if (DatabaseSettings.of(process).standalone()) {
+            int port =
+                    process.properties()
+                            .get("server.port")
+                            .map(Integer::parseInt)
+                            .orElse(Member.DEFAULT_PORT);
+            // the driver resolves this name itself, since the next container may get another
+            // address
+            nodes.put(
+                    engine.isLocal()
+                            ? new Member(named.name().replaceAll("[_.]", "-"), port)
+                            : member.orElseThrow(),
+                    named);
+        } else {
+            List<Member> members =
+                    members(engine.shell(named).text("cat " + MountPoints.CONF + "/cluster.conf"));
+            for (Member server : members) {
+                find(server)
+                        .ifPresentOrElse(
+                                one -> nodes.put(server, one),
+                                () -> findings.add(notFound(server.toString(), engineOf(server))));
+            }
+            if (members.size() < 3) {
+                findings.add(
+                        new Finding(
+                                "",
+                                "too-few-servers",
+                                "cluster.conf lists %d of the three servers that a cluster needs to go on while one is replaced"
+                                        .formatted(members.size()),
+                                Finding.OTHER_WAYS));
+            }
+            if (members.size() < 3 || nodes.size() < members.size()) {
+                return "";
+            }
+        }
+        return text(nodes, findings);
+    }
+
+    private static List<Member> members(String clusterConf) {
+        return Stream.of(clusterConf.replaceAll("#.*", "").split("[\\s,]+"))
+                .filter(entry -> entry.matches("[\\w\\[].*"))
+                .flatMap(entry -> Member.parse(entry).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Finding notFound(String server, DockerEngine engine) {
+        return new Finding(
+                server,
+                "no-container",
+                engine + " has no running container with this name or address",
+                login.isEmpty()
+                        ? "name a container as docker ps shows it. For other machines, give"
+                                + " --member HOST:PORT and --ssh USER"
+                        : "start it. If the servers list each other by their containers' names, run"
+                                + " the driver on that machine, without --ssh");
+    }
+
+    private Optional<Container> find(Member server) throws IOException, InterruptedException {
+        DockerEngine engine = engineOf(server);
+        List<Container> running = engine.containers("status=running");
+        if (engine.isLocal()) {
+            Optional<Container> named =
+                    running.stream()
+                            .filter(
+                                    one ->
+                                            !one.usesHostNetwork()
+                                                    && one.hosts().contains(server.host()))
+                            .findFirst();
+            if (named.isPresent() || !isThisMachine(server.host())) {
+                return named;
+            }
+        }
+        List<Container> onHost =
+                running.stream()
+                        .filter(
+                                one ->
+                                        one.usesHostNetwork()
+                                                && HOME.equals(one.variables().get("BASE_DIR")))
+                        .toList();
+        String port = Integer.toString(server.port());
+        return running.stream()
+                .filter(one -> publishedAs(one, server.port()).isPresent())
+                .findFirst()
+                .or(
+                        () ->
+                                onHost.stream()
+                                        .filter(
+                                                one ->
+                                                        onHost.size() == 1
+                                                                || one.variables()
+                                                                        .getOrDefault(
+                                                                                "NACOS_APPLICATION_PORT",
+                                                                                "8848")
+                                                                        .equals(port))
+                                        .findFirst());
+    }
+
+    private static boolean isThisMachine(String host) throws IOException {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static Optional<Integer> publishedAs(Container container, int outside) {
+        return container
+                .json()
+                .at("/HostConfig/PortBindings")
+                .propertyStream()
+                .filter(
+                        port ->
+                                port.getValue()
+                                        .valueStream()
+                                        .anyMatch(
+                                                binding ->
+                                                        binding.path("HostPort")
+                                                                .asString("")
+                                                                .equals("" + outside)))
+                .map(port -> Integer.parseInt(port.getKey().replaceFirst("/.*", "")))
+                .findFirst();
+    }
+
+    /** The container's own port behind that of a node's address. */
+    static int portInside(Container container, int port) {
+        return publishedAs(container, port).orElse(port);
+    }
+
+    private String text(Map<Member, Container> nodes, List<Finding> findings)
+            throws IOException, InterruptedException {
+        Map<String, DockerRun.Location> locations = new LinkedHashMap<>();
+        StringBuilder list = new StringBuilder();
+        nodes.forEach(
+                (server, one) -> {
+                    String ssh = engineOf(server).destination();
+                    locations.put(server.toString(), new DockerRun.Location(one.name(), ssh));
+                    list.append(
+                            "  - {address: %s, container: %s%s}\n"
+                                    .formatted(
+                                            quoted(server),
+                                            quoted(one.name()),
+                                            ssh.isEmpty() ? "" : ", ssh: " + quoted(ssh)));
+                });
+        DockerHosts hosts =
+                new DockerHosts(
+                        new DockerRun("", image, nacos2Image, Optional.empty(), locations),
+                        programs,
+                        new Ssh(sshConfig));
+        Map.Entry<Member, Container> first = nodes.entrySet().iterator().next();
+        String companion =
+                hosts.usesMachineAddress(first.getKey().toString(), first.getValue())
+                        ? Example.companion(List.copyOf(nodes.keySet()))
+                        : "nacos-companion:" + first.getKey().port();
+        String config =
+                sshConfig
+                        .map(
+                                file ->
+                                        "  ssh-config: "
+                                                + quoted(file.toAbsolutePath().normalize())
+                                                + "\n")
+                        .orElse("");
+        return Resources.text("docker/upgrade.yaml")
+                        .formatted(quoted(image), quoted(nacos2Image), config, list)
+                + new DockerCheck(hosts, via)
+                        .forNewFile(List.copyOf(locations.keySet()), companion, via, findings);
+    }
+
+    /** A JSON string is a YAML string. */
+    private static String quoted(Object value) {
+        return JsonMapper.shared().writeValueAsString(value.toString());
+    }
+}

@@ -1,0 +1,385 @@
+package dev.catamaran.tool.upgrade.docker;
+
+import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
+
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.ImageVariables;
+import dev.catamaran.tool.home.DurableFiles;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.container.ComposeChanges;
+import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.container.ContainerAddresses;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.EngineCheck;
+import dev.catamaran.tool.upgrade.container.EnginePlatform;
+import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.SavedFiles;
+import dev.catamaran.tool.upgrade.file.DockerRun;
+import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.hosts.Ssh;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.platform.ServerRole;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The platform {@code docker}: containers are made by {@code docker create}, with the options of
+ * the operator's.
+ */
+public final class DockerPlatform extends EnginePlatform {
+
+    private static final String TRIAL = "-upgrade-trial";
+
+    private final DockerHosts hosts;
+    private final DockerRun docker;
+
+    public DockerPlatform(PlatformContext context) {
+        this(context, hosts(context));
+    }
+
+    private DockerPlatform(PlatformContext context, DockerHosts hosts) {
+        super(
+                context,
+                new SavedFiles(
+                        context.directory().resolve(hosts.docker().dir()).normalize(),
+                        "Name the folder that the upgrade began with as docker.dir"),
+                addresses(hosts, context.file()));
+        this.hosts = hosts;
+        this.docker = hosts.docker();
+    }
+
+    private static DockerHosts hosts(PlatformContext context) {
+        DockerRun docker = context.file().deployment(DockerRun.class).orElseThrow();
+        return new DockerHosts(
+                docker,
+                context.programs(),
+                new Ssh(docker.sshConfig().map(context.directory()::resolve)));
+    }
+
+    /** A host that several servers share is the machine, and any other local one is a container. */
+    private static ContainerAddresses addresses(DockerHosts hosts, UpgradeFile file) {
+        Map<String, Predicate<Container>> owners = new HashMap<>();
+        Stream.concat(file.nodes().stream(), file.companion().stream())
+                .map(Node::address)
+                .collect(Collectors.groupingBy(address -> DockerHosts.member(address).host()))
+                .forEach(
+                        (host, addresses) -> {
+                            DockerRun.Location location = hosts.docker().at(addresses.get(0));
+                            if (addresses.size() == 1 && location.ssh().isEmpty()) {
+                                owners.put(host, one -> one.name().equals(location.name()));
+                            }
+                        });
+        return new ContainerAddresses(
+                DockerEngine.local(hosts.programs()), "status=running", owners);
+    }
+
+    @Override
+    protected DockerEngine engine(String address) {
+        return hosts.engine(address);
+    }
+
+    @Override
+    protected String name(String address) {
+        return hosts.name(address);
+    }
+
+    @Override
+    protected Optional<Container> container(String address)
+            throws IOException, InterruptedException {
+        return hosts.container(address);
+    }
+
+    @Override
+    protected EngineCheck newCheck() throws IOException, InterruptedException {
+        return new DockerCheck(hosts, file.via());
+    }
+
+    private SavedContainer original(String address) throws IOException {
+        return SavedContainer.read(saved, name(address));
+    }
+
+    private ContainerSettings settings(String address) throws IOException {
+        return saved.settings(name(address));
+    }
+
+    @Override
+    protected Optional<String> addedVolume(String address) throws IOException {
+        return original(address).volume();
+    }
+
+    @Override
+    protected void create(Request request, ServerRole server, boolean start)
+            throws IOException, StepFailedException, InterruptedException {
+        String address = request.address();
+        switch (server) {
+            case MEMBER -> createMember(request);
+            case NACOS2 -> create(request, nacos(address, docker.nacos2Image()));
+            case NEW -> create(request, nacos(address, releases().requireImageOf(request.to())));
+            case NACOS1, OLD -> {
+                Optional<String> hop =
+                        file.via().isEmpty()
+                                ? Optional.empty()
+                                : releases().imageOf(request.from());
+                if (hop.isPresent()) {
+                    create(request, nacos(address, hop.get()));
+                } else {
+                    createOriginal(request);
+                }
+            }
+            case COMPANION -> create(request, companion(address));
+            case SAME -> {}
+        }
+        if (start) {
+            execute(request, List.of("docker", "start", docker.at(address).name()), Input.NONE);
+        }
+    }
+
+    private void create(Request request, ContainerDefinition definition)
+            throws IOException, StepFailedException, InterruptedException {
+        execute(request, definition.createCommand(), definition.createInput());
+        for (String network : definition.networks().keySet()) {
+            if (engine(request.address())
+                    .container(definition.name())
+                    .filter(one -> one.json().at("/NetworkSettings/Networks").has(network))
+                    .isEmpty()) {
+                execute(request, definition.connectCommand(network), Input.NONE);
+            }
+        }
+    }
+
+    private ContainerDefinition nacos(String address, String image) throws IOException {
+        return original(address).successor(image, settings(address).nacos2());
+    }
+
+    private void createOriginal(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        SavedContainer original = original(request.address());
+        ContainerDefinition definition = original.durable();
+        Optional<Container> now = container(request.address());
+        // the operator's own container can simply start again, unless its data has moved
+        if (now.filter(one -> one.id().equals(original.id()) && original.volume().isEmpty())
+                .isPresent()) {
+            return;
+        }
+        DockerEngine engine = engine(request.address());
+        Optional<String> pinned = engine.imageId(original.pinnedImage());
+        boolean sameName =
+                pinned.isEmpty()
+                        ? !ImageName.floats(definition.image())
+                        : pinned.equals(engine.imageId(definition.image()));
+        create(
+                request,
+                sameName ? definition : definition.withImage(original.pinnedImage(), Map.of()));
+        if (original.editedFiles().length > 0) {
+            execute(
+                    request,
+                    List.of("docker", "cp", "-", definition.name() + ":/"),
+                    out -> out.write(original.editedFiles()));
+        }
+    }
+
+    private void createMember(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        String address = request.address();
+        Map<String, String> variables = new HashMap<>(settings(address).member());
+        variables.put("CATAMARAN_ADDRESS", address);
+        variables.put(ProcessSettings.VARIABLE, SAVED_SETTINGS);
+        file.companion()
+                .ifPresent(
+                        one ->
+                                variables.put(
+                                        "CATAMARAN_CONFIG_UPSTREAM", "http://" + one.address()));
+        ContainerDefinition member = original(address).successor(docker.image(), variables);
+        create(request, member);
+        execute(
+                request,
+                List.of(
+                        "sh",
+                        "-c",
+                        Resources.text("docker/copy-in.sh"),
+                        "copy-in",
+                        member.name() + ":" + SAVED_SETTINGS),
+                settingsInput(address));
+    }
+
+    private Input settingsInput(String address) throws IOException {
+        byte[] json = settings(address).process().toJson();
+        return out -> out.write(json);
+    }
+
+    private ContainerDefinition companion(String address) throws IOException {
+        String first = file.addresses().get(0);
+        Member at = DockerHosts.member(address);
+        ContainerDefinition companion =
+                helper(first, docker.at(address).name(), settings(first).companion(), at.port())
+                        .with(List.of("--restart=unless-stopped"));
+        return at.host().equals(DockerHosts.member(first).host())
+                ? published(companion, at.port(), at.port() + 1000, at.port() + 1001)
+                : companion.with(List.of("--network-alias=" + at.host()));
+    }
+
+    private ContainerDefinition helper(
+            String node, String name, Map<String, String> variables, int port) throws IOException {
+        return original(node)
+                .definition()
+                .helper(name)
+                .withImage(docker.nacos2Image(), ImageVariables.atPort(variables, port));
+    }
+
+    private static ContainerDefinition published(ContainerDefinition helper, int... ports) {
+        return helper.usesHostNetwork()
+                ? helper
+                : helper.with(
+                        IntStream.of(ports)
+                                .mapToObj(port -> "--publish=" + port + ":" + port)
+                                .toList());
+    }
+
+    private ContainerDefinition trialOf(String address) throws IOException {
+        int port = trialPort(file.addresses().stream());
+        ContainerDefinition trial =
+                helper(address, docker.at(address).name() + TRIAL, settings(address).trial(), port);
+        return engine(address).isLocal() ? trial : published(trial, port);
+    }
+
+    @Override
+    protected String trialDefinition(String address) throws IOException {
+        return engine(address) + " " + trialOf(address).digest();
+    }
+
+    @Override
+    protected Member startTrial(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        String address = request.address();
+        ContainerDefinition trial = trialOf(address);
+        create(request, trial);
+        execute(request, List.of("docker", "start", trial.name()), Input.NONE);
+        String host =
+                engine(address).isLocal()
+                        ? trial(address)
+                                .flatMap(one -> one.addresses().stream().findFirst())
+                                .orElseThrow(() -> new IOException("it did not start"))
+                        : DockerHosts.member(address).host();
+        return new Member(host, trialPort(file.addresses().stream()));
+    }
+
+    @Override
+    protected Optional<Container> trial(String address) throws IOException, InterruptedException {
+        return engine(address).container(docker.at(address).name() + TRIAL);
+    }
+
+    /** In the server's own network, the database has the same name and sees the same caller. */
+    private List<String> schema(String address, String... words) throws IOException {
+        ContainerDefinition server = original(address).definition();
+
+        List<String> run =
+                join(
+                        List.of(
+                                "docker",
+                                "run",
+                                "--rm",
+                                "-i",
+                                "--log-driver=none",
+                                "--entrypoint=sh",
+                                "--network=container:" + server.name()),
+                        server.sharedMounts());
+        return join(
+                join(run, docker.image(), "-c", Resources.text("docker/schema.sh"), "schema"),
+                words);
+    }
+
+    @Override
+    protected Output checkSchema(String address, List<String> options)
+            throws IOException, InterruptedException {
+        return engine(address)
+                .attempt(join(schema(address, "check", "--json"), options), settingsInput(address));
+    }
+
+    @Override
+    public void dumpDatabase(Request request) throws IOException, InterruptedException {
+        Path dump = SavedFiles.backup(saved.folder(), "database", ".sql");
+        Path partial = dump.resolveSibling("database.partial");
+        try (OutputStream out = Files.newOutputStream(partial)) {
+            engine(request.address()).stream(
+                    schema(request.address(), "dump"), settingsInput(request.address()), out);
+        }
+        DurableFiles.sync(partial);
+        Files.move(partial, dump, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void applySchema(Request request, List<String> options)
+            throws IOException, StepFailedException, InterruptedException {
+        execute(
+                request,
+                join(schema(request.address(), "apply"), options),
+                settingsInput(request.address()));
+    }
+
+    /** The address is the machine's, which stays. */
+    @Override
+    public boolean refusesWhileStopped() {
+        return hosts.engines().stream().noneMatch(DockerEngine::isLocal);
+    }
+
+    @Override
+    public List<String> leftBehind(boolean upgraded) {
+        List<String> left = new ArrayList<>();
+        for (String address : upgraded ? file.addresses() : List.<String>of()) {
+            try {
+                left.add(address + ": " + advice(address));
+            } catch (IOException e) {
+                left.add(address + ": its docker run line cannot be written: " + e.getMessage());
+            }
+        }
+        // the operator must see this even without opening the report
+        left.forEach(context.log());
+        left.add(
+                saved.folder()
+                        + " holds the saved settings with their secrets, and the backups. Once the"
+                        + " job has ended, catamaran upgrade cleanup FILE lists and removes them.");
+        return left;
+    }
+
+    private String advice(String address) throws IOException {
+        ContainerDefinition now = nacos(address, docker.nacos2Image());
+        String label = "com.docker.compose.service=";
+        Optional<String> service =
+                now.values("--label").stream().filter(one -> one.startsWith(label)).findFirst();
+        if (service.isPresent()) {
+            SavedContainer original = original(address);
+            ComposeChanges changes = new ComposeChanges();
+            changes.add(
+                    service.get().substring(label.length()),
+                    now.image(),
+                    original.definition().variables(),
+                    now.variables(),
+                    original.addedPorts(),
+                    original.volume());
+            return changes.write(saved, name(address) + ".")
+                    + " Until then, Compose may start the old release again.";
+        }
+        saved.write(name(address) + ".env", now.envFile());
+        return "to make its container again, use this in place of your old line: "
+                + now.runLine(saved.folder().resolve(name(address) + ".env"));
+    }
+}

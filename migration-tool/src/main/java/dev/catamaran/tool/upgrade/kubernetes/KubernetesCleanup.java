@@ -1,0 +1,63 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.container.EngineCleanup;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Lists and removes the driver's claim and the earlier releases' data, through kubectl. */
+record KubernetesCleanup(Kubectl kubectl, Kubernetes target, List<String> addresses)
+        implements Cleanup {
+
+    @Override
+    public List<Leftover> list() throws IOException, InterruptedException {
+        String name = new ObjectNames(target.workload()).upgrade();
+        if (kubectl.hasBegun(target.workload())) {
+            throw new IOException(
+                    "the upgrade has not ended, and needs these files. Finish it or roll it back"
+                            + " first");
+        }
+        List<Leftover> all = new ArrayList<>();
+        // first, so that no rollback can begin without the old data
+        if (kubectl.hasClaim(name)) {
+            all.add(
+                    new Leftover(
+                            target.namespace(),
+                            Kind.WAY_BACK,
+                            false,
+                            0,
+                            "persistentvolumeclaim/" + name));
+        }
+        for (String address : addresses) {
+            String size =
+                    kubectl.exec(target, Kubernetes.pod(address), EngineCleanup.OLD_DATA_SIZE)
+                            .strip();
+            if (!size.isEmpty()) {
+                all.add(
+                        new Leftover(
+                                Kubernetes.pod(address),
+                                Kind.WAY_BACK,
+                                false,
+                                Long.parseLong(size),
+                                EngineCleanup.OLD_DATA));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void remove(List<Leftover> chosen, Consumer<String> log)
+            throws IOException, InterruptedException {
+        for (Leftover one : chosen) {
+            log.accept("removing " + one.path());
+            if (one.path().equals(EngineCleanup.OLD_DATA)) {
+                kubectl.exec(target, one.node(), "rm -r " + one.path());
+            } else {
+                kubectl.run("delete", one.path());
+            }
+        }
+    }
+}

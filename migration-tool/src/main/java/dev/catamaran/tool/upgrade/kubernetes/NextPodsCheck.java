@@ -1,0 +1,293 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Finds out before any pod is deleted whether the next ones can start: their images, their claim,
+ * policies and quotas.
+ */
+final class NextPodsCheck {
+    private final ApiClient api;
+    private final Waiter waiter;
+    private final PlatformContext context;
+    private final Kubernetes target;
+    private final Set<String> machines;
+    private final List<JsonNode> quotas;
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private Workload workload;
+    private String locale = "C.UTF-8";
+    private Map<String, String> imageVariables = Map.of();
+
+    /** The machines are the nodes on which the servers run. */
+    NextPodsCheck(
+            ApiClient api,
+            Waiter waiter,
+            PlatformContext context,
+            Workload workload,
+            Set<String> machines)
+            throws IOException, InterruptedException {
+        this.api = api;
+        this.waiter = waiter;
+        this.context = context;
+        this.workload = workload;
+        this.machines = machines;
+        this.target = context.file().deployment(Kubernetes.class).orElseThrow();
+        // before the probes count in them
+        this.quotas = api.list(Kind.QUOTA);
+    }
+
+    /** With the edits so far. */
+    PodTemplates templates() {
+        return new PodTemplates(workload, target, context.file().addresses());
+    }
+
+    /** A UTF-8 locale of the target's image. */
+    String locale() {
+        return locale;
+    }
+
+    CheckResult result() {
+        return new CheckResult(findings, notes);
+    }
+
+    /** Edits the operator's workload so that the pod can be deleted without a loss. */
+    void keepImageAndData(Pod running) {
+        if (ImageName.floats(Json.text(workload.nacos(), "/image"))) {
+            workload = WorkloadEdits.withPinnedImage(workload, running);
+            notes.add(
+                    "The way back uses the running image, as %s."
+                            .formatted(Json.text(workload.nacos(), "/image")));
+        }
+        if (workload.isSingleServer() && !workload.keepsData()) {
+            workload = WorkloadEdits.withClaim(workload, templates().names().data());
+            notes.add(
+                    "No claim keeps the server's data, so it moves to the new claim %s."
+                            .formatted(templates().names().data()));
+        } else if (workload.mountAt(Workload.DATA)
+                .filter(mount -> workload.volume(mount).has("hostPath"))
+                .isPresent()) {
+            workload = WorkloadEdits.onNodes(workload, machines);
+            notes.add(
+                    "The data is in a folder of the node, so the pods are kept on %s. It is still lost with its node."
+                            .formatted(machines));
+        }
+    }
+
+    /**
+     * Notes which of a running container's variables are the operator's. To be called after {@link
+     * #images}.
+     */
+    void keepVariables(Map<String, String> running) {
+        Map<String, String> own = new TreeMap<>(running);
+        own.entrySet().removeAll(imageVariables.entrySet());
+        workload = workload.withVariables(own);
+    }
+
+    /**
+     * Returns the releases, if the images can be used. The pods are those that still run the
+     * operator's image.
+     */
+    Optional<ReleaseImages> images(List<Pod> old) throws InterruptedException {
+        try {
+            return pull(old);
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("ImagePull")
+                    && Workload.containers(workload.template()).stream()
+                            .anyMatch(WorkloadEdits::pullsAlways)) {
+                workload = WorkloadEdits.withLocalImages(workload, machines);
+                notes.add(
+                        "An image cannot be pulled, so the pods get imagePullPolicy IfNotPresent"
+                                + " and prefer their present nodes.");
+                return images(old);
+            }
+            boolean quota = String.valueOf(e.getMessage()).contains("quota");
+            add(
+                    quota ? "quota" : "image",
+                    "the images cannot be tried: " + e.getMessage(),
+                    quota
+                            ? "raise that quota"
+                            : ReleaseImages.remedy(context.file().way())
+                                    + " that the servers' pods can pull, and let each node pull or"
+                                    + " have the images of your template");
+            return Optional.empty();
+        }
+    }
+
+    private Optional<ReleaseImages> pull(List<Pod> old) throws IOException, InterruptedException {
+        List<String> images = ReleaseImages.named(context.file().via(), target.nacos2Image());
+        HelperPods helpers = new HelperPods(api, waiter, templates());
+        String own = "own-" + target.container();
+        Optional<ReleaseImages> releases = Optional.empty();
+        for (String machine : machines) {
+            context.log().accept("  pulling the images to " + machine);
+            Optional<ReleaseImages> known = releases;
+            releases =
+                    helpers.withProbe(
+                            templates().probe(machine, images),
+                            probe -> {
+                                // old runtimes block a system call that this Java needs
+                                api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
+                                if (ImageName.floats(probe.image(own))
+                                        && old.stream()
+                                                .anyMatch(
+                                                        pod ->
+                                                                pod.node().equals(machine)
+                                                                        && !pod.imageId(
+                                                                                        target
+                                                                                                .container())
+                                                                                .equals(
+                                                                                        probe
+                                                                                                .imageId(
+                                                                                                        own)))) {
+                                    add(
+                                            "floating-image",
+                                            "%s is another image on %s than the one that runs, which has no digest"
+                                                    .formatted(probe.image(own), machine),
+                                            "give the running image that tag again");
+                                }
+                                if (known.isPresent()) {
+                                    return known;
+                                }
+                                imageVariables =
+                                        Workload.parseVariables(
+                                                api.shell(probe.name(), own)
+                                                        .text(Workload.PRINT_VARIABLES));
+                                locale =
+                                        api.shell(probe.name(), "nacos-" + (images.size() - 1))
+                                                .utf8Locale();
+                                return Optional.of(helpers.releases(probe, images));
+                            });
+            ReleaseImages.require(releases.orElseThrow().target(), context.file().way());
+        }
+        return releases;
+    }
+
+    /** Has the API server judge each kind of pod, and adds up what they take of the quotas. */
+    void admission(ContainerSettings settings, List<Pod> old)
+            throws IOException, InterruptedException {
+        PodTemplates templates = templates();
+        boolean hasMembers = context.file().hasMembers();
+        JsonNode interim =
+                admitted(
+                        hasMembers
+                                ? templates.transitional(Map.of("any", settings), "any")
+                                : templates.idle());
+        JsonNode helper =
+                admitted(templates.helper(templates.names().trial(), settings.trial(), settings));
+        PodTemplates.WithSecret last = templates.nacos2(settings);
+        admitted(last);
+        boolean addsCompanion =
+                hasMembers && api.find(Kind.POD, templates.names().companionPod()).isEmpty();
+        findings.addAll(
+                QuotaRoom.shortages(
+                        quotas,
+                        resource -> {
+                            double one = QuotaRoom.use(helper, resource);
+                            double growth =
+                                    old.stream()
+                                            .mapToDouble(
+                                                    pod ->
+                                                            QuotaRoom.use(interim, resource)
+                                                                    - QuotaRoom.use(
+                                                                            pod.json(), resource))
+                                            .sum();
+                            // the trial has ended before the first replacement
+                            return (addsCompanion ? one : 0) + Math.max(one, growth);
+                        }));
+        List<String> replaced =
+                last.secret().keySet().stream()
+                        .filter(name -> !name.endsWith("_PARAM"))
+                        .map(name -> name.replace(PodTemplates.OWN_PREFIX, ""))
+                        .filter(workload::gives)
+                        .toList();
+        if (!replaced.isEmpty()) {
+            notes.add(
+                    "The target needs other values for %s. From then on, change them in the Secret that the driver adds."
+                            .formatted(replaced));
+        }
+    }
+
+    private JsonNode admitted(PodTemplates.WithSecret template) throws InterruptedException {
+        ObjectNode pod = Json.pod(templates().names().trial(), template.template());
+        for (JsonNode claim : workload.json().at("/spec/volumeClaimTemplates")) {
+            Json.remove(
+                    pod.withObject("/spec"),
+                    "volumes",
+                    volume -> Json.text(volume, "/name").equals(Json.name(claim)));
+            pod.withArray("/spec/volumes")
+                    .addObject()
+                    .put("name", Json.name(claim))
+                    .putObject("emptyDir");
+        }
+        try {
+            return api.tryPod(pod);
+        } catch (IOException e) {
+            // the old pod's share is freed first, which only the sum knows
+            if (!String.valueOf(e.getMessage()).contains("exceeded quota")) {
+                add(
+                        "pod-refused",
+                        String.valueOf(e.getMessage()),
+                        "let the namespace's policies and LimitRanges allow that pod");
+            }
+            return pod;
+        }
+    }
+
+    /** Makes the claim that a single server will get, and has a pod mount it. */
+    void claim(List<Pod> old) throws IOException, InterruptedException {
+        if (!WorkloadEdits.hasAddedClaim(workload.template())
+                || old.stream().allMatch(pod -> WorkloadEdits.hasAddedClaim(pod.json()))) {
+            return;
+        }
+        String name = templates().names().data();
+        Optional<JsonNode> existing = api.find(Kind.CLAIM, name);
+        if (existing.filter(claim -> !claim.at("/metadata/labels").has(PodTemplates.HELPER_LABEL))
+                .isPresent()) {
+            add(
+                    "no-claim",
+                    "the driver adds a claim " + name + ", and there is one",
+                    "if it is meant for this server, label it "
+                            + PodTemplates.HELPER_LABEL
+                            + "="
+                            + workload.name());
+            return;
+        }
+        context.log().accept("  trying the claim " + name);
+        try {
+            if (existing.isEmpty()) {
+                api.apply(Kind.CLAIM, new DriverJob(templates()).claim(name));
+            }
+            new HelperPods(api, waiter, templates())
+                    .withProbe(templates().claimProbe(machines), Pod::name);
+        } catch (IOException e) {
+            if (existing.isEmpty()) {
+                api.delete(Kind.CLAIM, name);
+            }
+            add(
+                    "no-claim",
+                    "the server's data needs a claim, and none can be had: " + e.getMessage(),
+                    "correct storage-class or storage-size in the file, or provide a"
+                            + " PersistentVolume");
+        }
+    }
+
+    private void add(String check, String evidence, String remedy) {
+        findings.add(new Finding("", check, evidence, remedy));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Changes the saved copy of the operator's workload so that a deleted pod can return as it was. The
+ * driver's templates are derived from that copy. Pure.
+ */
+final class WorkloadEdits {
+
+    /** The name of the volume that {@link #withClaim} adds. */
+    static final String ADDED_VOLUME = "server-data-claim";
+
+    /** A field of the saved form, with the spec from before the first edit. */
+    private static final String DECLARED = "catamaranDeclaredSpec";
+
+    private WorkloadEdits() {}
+
+    static JsonNode declaredSpec(Workload workload) {
+        return workload.json().path(workload.json().has(DECLARED) ? DECLARED : "spec");
+    }
+
+    private static Workload edit(Workload workload, Consumer<Workload> change) {
+        Workload copy =
+                new Workload(
+                        ((ObjectNode) workload.json().deepCopy())
+                                .set(DECLARED, declaredSpec(workload)),
+                        workload.container());
+        change.accept(copy);
+        return copy;
+    }
+
+    /**
+     * Replaces a floating tag by the digest that the pod runs. An image that was loaded by hand has
+     * none, and keeps its tag.
+     */
+    static Workload withPinnedImage(Workload workload, Pod running) {
+        String id = running.imageId(workload.container());
+        String repository = Json.text(workload.nacos(), "/image").replaceAll(".*/|:latest$", "");
+        return edit(
+                workload,
+                copy -> {
+                    ObjectNode nacos =
+                            ((ObjectNode) copy.nacos()).put("imagePullPolicy", "IfNotPresent");
+                    if (id.contains(repository + "@")) {
+                        nacos.put("image", id);
+                    }
+                });
+    }
+
+    /** Uses the images that these nodes have already. */
+    static Workload withLocalImages(Workload workload, Set<String> nodes) {
+        return edit(
+                workload,
+                copy -> {
+                    Workload.containers(copy.template()).stream()
+                            .filter(WorkloadEdits::pullsAlways)
+                            .forEach(
+                                    one ->
+                                            ((ObjectNode) one)
+                                                    .put("imagePullPolicy", "IfNotPresent"));
+                    for (String node : nodes) {
+                        copy.template()
+                                .withArray(
+                                        "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution")
+                                .addObject()
+                                .put("weight", 100)
+                                .set("preference", term(node));
+                    }
+                });
+    }
+
+    static boolean pullsAlways(JsonNode container) {
+        return Json.text(container, "/imagePullPolicy").equals("Always");
+    }
+
+    static Workload onNodes(Workload workload, Set<String> nodes) {
+        return edit(workload, copy -> requireNodes(copy.template(), nodes));
+    }
+
+    static void requireNodes(JsonNode template, Set<String> nodes) {
+        template.withObject(
+                        "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution")
+                .set(
+                        "nodeSelectorTerms",
+                        Json.of(nodes.stream().map(WorkloadEdits::term).toList()));
+    }
+
+    private static JsonNode term(String node) {
+        return Json.of(
+                Map.of(
+                        "matchFields",
+                        List.of(
+                                Map.of(
+                                        "key",
+                                        "metadata.name",
+                                        "operator",
+                                        "In",
+                                        "values",
+                                        List.of(node)))));
+    }
+
+    /** Puts the data of a single server on a claim. */
+    static Workload withClaim(Workload workload, String claim) {
+        return edit(
+                workload,
+                copy -> {
+                    ObjectNode nacos = (ObjectNode) copy.nacos();
+                    Json.remove(
+                            nacos,
+                            "volumeMounts",
+                            mount -> Workload.mountPath(mount).equals(Workload.DATA));
+                    PodTemplates.mount(
+                            (ObjectNode) copy.template(),
+                            nacos,
+                            Workload.DATA,
+                            ADDED_VOLUME,
+                            Map.of("persistentVolumeClaim", Map.of("claimName", claim)));
+                    if (copy.kind() == Kind.DEPLOYMENT) {
+                        // a rolling update would start a second server on the same files
+                        copy.json()
+                                .withObject("/spec")
+                                .putObject("strategy")
+                                .put("type", "Recreate");
+                    }
+                });
+    }
+
+    static boolean hasAddedClaim(JsonNode podOrTemplate) {
+        return !Json.named(podOrTemplate.at("/spec/volumes"), ADDED_VOLUME).isMissingNode();
+    }
+}
