@@ -32,13 +32,14 @@ class RunbookIT {
 
     @Test
     void theRunbookBringsBackWhatADirectJumpHid() throws Exception {
-        rescue("1.4.2", "2.2.3");
+        // the other quick tests have assembled this release already
+        rescue("1.4.2", "2.5.0");
     }
 
     @Test
     @Tag("full")
-    void theRunbookAlsoWorksFrom114To250() throws Exception {
-        rescue("1.1.4", "2.5.0");
+    void theRunbookAlsoWorksFrom114To223() throws Exception {
+        rescue("1.1.4", "2.2.3");
     }
 
     private void rescue(String from, String to) throws Exception {

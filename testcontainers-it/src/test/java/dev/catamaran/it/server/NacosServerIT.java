@@ -58,14 +58,14 @@ class NacosServerIT {
 
     @Test
     void healthChecksProbeLoopbackAddressesOnly() throws Exception {
-        assertProbesLoopbackOnly(RealServers.nacos("2.2.3"));
+        assertProbesLoopbackOnly(RealServers.nacos("2.5.0"));
     }
 
     @Test
     @Tag("full")
-    void soDoTheHealthChecksOf1xAndOfLaterVersions() throws Exception {
+    void soDoTheHealthChecksOf1xAndOf22() throws Exception {
         assertProbesLoopbackOnly(RealServers.nacos("2.0.4").as14());
-        assertProbesLoopbackOnly(RealServers.nacos("2.5.0"));
+        assertProbesLoopbackOnly(RealServers.nacos("2.2.3"));
     }
 
     /** The name {@code localhost} stands for a foreign address: a probe of it would do no harm. */
