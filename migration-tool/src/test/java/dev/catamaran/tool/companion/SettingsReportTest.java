@@ -151,7 +151,8 @@ class SettingsReportTest {
                         new ImageVariables(
                                         process("nacos.core.auth.admin.enabled=true", "", ""),
                                         "3.0.3",
-                                        Optional.empty())
+                                        Optional.empty(),
+                                        List.of())
                                 .nacos2()
                                 .get("SPRING_APPLICATION_JSON"))
                 .contains(

@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.admin.StatusText;
 import dev.catamaran.tool.upgrade.Admission;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
@@ -154,18 +155,14 @@ final class UpgradeRun {
                             folders,
                             new ToolVersion().getVersion()[0]);
             Optional<Job> unfinished = unfinished(job);
+            // before any server is read, since the platform resolves the names of containers
+            Platform platform = session.platformForCheck();
             Admission admission = job.admission(unfinished, takeOver);
             JobProgress progress =
                     switch (goal) {
-                        case UPGRADE ->
-                                admission.upgrade(session.platformForCheck(), common.accepted());
-                        case ROLLBACK ->
-                                admission.rollback(
-                                        () ->
-                                                session.platformForCheck()
-                                                        .inspector()
-                                                        .targetRelease());
-                        case RESTART -> admission.restart(session.platformForCheck());
+                        case UPGRADE -> admission.upgrade(platform, common.accepted());
+                        case ROLLBACK -> admission.rollback(platform.inspector()::targetRelease);
+                        case RESTART -> admission.restart(platform);
                     };
             List<Step> steps = steps(progress, verb);
             if (dryRun) {
