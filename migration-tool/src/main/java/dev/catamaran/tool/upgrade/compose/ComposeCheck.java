@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
 import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Checks a Compose project and its containers. */
@@ -48,6 +50,13 @@ final class ComposeCheck extends EngineCheck {
                                 : image(ComposeModel.parse(saved.read(Workspace.MODEL)), service);
                 pinned = pinned.withImage(service, tag, Map.of());
                 notes.add("The running image is kept as " + tag + ", for the way back.");
+            }
+        }
+        if (compose.services().size() == 1) {
+            Container single = checked.values().iterator().next();
+            Optional<RaftIdentity> identity = RaftIdentity.read(engine.shell(single));
+            if (identity.isPresent()) {
+                pinned = pinned.withIdentity(single, identity.get());
             }
         }
         saved.write(Workspace.MODEL, pinned.toJson());

@@ -5,6 +5,7 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.MountPoints;
+import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.container.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -194,6 +195,16 @@ final class ComposeModel {
         changed.remove(List.of("build", "pull_policy"));
         ObjectNode environment = changed.withObjectProperty("environment");
         new TreeMap<>(variables).forEach((name, value) -> environment.put(name, escaped(value)));
+        return copy;
+    }
+
+    ComposeModel withIdentity(Container container, RaftIdentity identity) {
+        ComposeModel copy = copy();
+        ObjectNode service = copy.edit(container.label("service"));
+        identity.variables().forEach(service.withObjectProperty("environment")::put);
+        if (identity.ip().isEmpty()) {
+            service.put("hostname", container.hostname());
+        }
         return copy;
     }
 

@@ -134,4 +134,8 @@ public record Container(JsonNode json) {
     public String pinnedImage() {
         return "%s:%.12s".formatted(ImageName.PINNED, imageId().replaceFirst(".*:", ""));
     }
+
+    public String hostname() {
+        return json.at("/Config/Hostname").asString("");
+    }
 }

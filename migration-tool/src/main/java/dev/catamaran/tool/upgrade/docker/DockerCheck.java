@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
 import dev.catamaran.tool.upgrade.container.MountPoints;
+import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
@@ -274,7 +276,7 @@ final class DockerCheck extends EngineCheck {
             }
             new SavedContainer(
                             container.id(),
-                            definition(address, container),
+                            withIdentity(address, container),
                             engine.pinImage(container),
                             volume,
                             addedPorts(address, container),
@@ -285,6 +287,21 @@ final class DockerCheck extends EngineCheck {
                             + container.pinnedImage()
                             + ", for the way back.");
         }
+    }
+
+    private ContainerDefinition withIdentity(String address, Container container)
+            throws IOException, InterruptedException {
+        ContainerDefinition definition = definition(address, container);
+        Optional<RaftIdentity> identity =
+                isSingle()
+                        ? RaftIdentity.read(hosts.engine(address).shell(container))
+                        : Optional.empty();
+        if (identity.isEmpty()) {
+            return definition;
+        }
+        return identity.get().ip().isEmpty() && container.id().startsWith(container.hostname())
+                ? definition.with(List.of("--hostname=" + container.hostname()))
+                : definition.withImage(definition.image(), identity.get().variables());
     }
 
     private static byte[] editedFiles(DockerEngine engine, Container container)

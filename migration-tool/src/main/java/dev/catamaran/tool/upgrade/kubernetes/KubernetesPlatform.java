@@ -136,6 +136,7 @@ public final class KubernetesPlatform implements ServerControl {
                             with.set(),
                             with.pods(),
                             with.data(),
+                            log,
                             with.settings(),
                             saved.isPresent()
                                     ? saved.get()

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ImageName;
+import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -67,7 +68,15 @@ final class NextPodsCheck {
     }
 
     /** Edits the operator's workload so that the pod can be deleted without a loss. */
-    void keepImageAndData(Pod running) {
+    void keepImageAndData(Pod running) throws IOException, InterruptedException {
+        if (workload.isSingleServer()) {
+            workload =
+                    RaftIdentity.read(api.shell(running.name(), target.container()))
+                            .map(
+                                    identity ->
+                                            WorkloadEdits.withIdentity(workload, running, identity))
+                            .orElse(workload);
+        }
         if (ImageName.floats(Json.text(workload.nacos(), "/image"))) {
             workload = WorkloadEdits.withPinnedImage(workload, running);
             notes.add(

@@ -147,7 +147,7 @@ final class PodControl {
     }
 
     /** The container lives on after Nacos has closed its raft, so its data can be copied whole. */
-    void stopOriginal(String pod) throws IOException, InterruptedException {
+    private void stopOriginal(String pod) throws IOException, InterruptedException {
         int port = templates().port();
         // the data ends with the process. It has half a minute left if it is process 1, which
         // ignores this

@@ -3,13 +3,16 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 
 import dev.catamaran.tool.home.DurableFiles;
+import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Backs up the data of the pods. Where no claim keeps it, it is copied to the driver's claim at
@@ -33,15 +36,20 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     /** Is missing in a container that has restarted since its backup, and so has lost its data. */
     private static final String BACKED_UP = "/home/nacos/.catamaran-backed-up";
 
+    /** Long after the signal at which a server stops taking requests. */
+    private static final Duration SHUTDOWN = Duration.ofSeconds(8);
+
     private static final String UNPACK = "cd " + DATA + " && tar -xz -f - && touch " + HAS_DATA;
 
     /** Backs up a running Nacos 1.x server, with which a new replacement begins. */
     void backUp(String pod) throws IOException, InterruptedException {
         Path backup = workspace.backup(pod + "-running", ".tar.gz");
-        save(pod, workload.container(), "touch " + BACKED_UP + " && " + PACK, backup);
+        // BusyBox compares times in whole seconds
+        save(pod, workload.container(), "touch " + BACKED_UP + " && sleep 1 && " + PACK, backup);
         if (losesData(pod)) {
             Files.copy(backup, workspace.runningData(pod), StandardCopyOption.REPLACE_EXISTING);
             Files.deleteIfExists(workspace.stoppedData(pod));
+            Files.deleteIfExists(workspace.changedData(pod));
         }
     }
 
@@ -90,21 +98,69 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
                         && !WorkloadEdits.hasAddedClaim(api.get(Kind.POD, pod)));
     }
 
+    /**
+     * Stops a single server whose data ends with its container, and copies what it has written
+     * since its backup.
+     *
+     * <p>As process 1 it cannot be frozen, and the container may end as soon as its ports are
+     * closed. So the changed files are copied again and again while it shuts down, and the last
+     * whole copy counts.
+     */
+    void stopAndSaveChanges(String pod, Ticker ticker, Consumer<String> log)
+            throws IOException, InterruptedException {
+        String pack = Bash.script("kubernetes/pack-changes.sh", BACKED_UP);
+        String stop = PodControl.signal("java", "STOP") + PodControl.signal("java", "TERM");
+        long began = ticker.nowMs();
+        long copiedAt = -1;
+        int failures = 0;
+        // a file that is deleted during a copy fails that one alone
+        while (failures < 3 && ticker.nowMs() - began < SHUTDOWN.toMillis()) {
+            long now = ticker.nowMs();
+            try {
+                save(
+                        pod,
+                        workload.container(),
+                        (copiedAt < 0 ? stop : "") + pack,
+                        workspace.changedData(pod));
+                copiedAt = now - began;
+                failures = 0;
+            } catch (IOException ended) {
+                failures++;
+            }
+            ticker.pause(Duration.ofMillis(10));
+        }
+        log.accept(
+                copiedAt < 0
+                        ? "  warning: the container has ended early, so the last writes before its"
+                                + " stop may be lost"
+                        : "  the last copy of the data began %d ms after the signal to stop"
+                                .formatted(copiedAt));
+    }
+
     /** Fills the new claim of a single server through its idle pod, unless that was done. */
     void fillClaim(String pod) throws IOException, InterruptedException {
-        Path running = workspace.runningData(pod);
-        if (WorkloadEdits.hasAddedClaim(workload.template()) && !Files.notExists(running)) {
-            Path copy =
-                    Files.exists(workspace.stoppedData(pod)) ? workspace.stoppedData(pod) : running;
+        Path backup = workspace.runningData(pod);
+        if (!WorkloadEdits.hasAddedClaim(workload.template()) || Files.notExists(backup)) {
+            return;
+        }
+        OutputStream none = OutputStream.nullOutputStream();
+        api.exec(
+                pod,
+                workload.container(),
+                Bash.script("container/fill-volume.sh", "-z"),
+                Optional.of(backup),
+                none);
+        Path changes = workspace.changedData(pod);
+        if (!Files.notExists(changes)) {
             api.exec(
                     pod,
                     workload.container(),
-                    Bash.script("container/fill-volume.sh", "-z"),
-                    Optional.of(copy),
-                    OutputStream.nullOutputStream());
-            Files.delete(running);
-            DurableFiles.sync(running.resolveSibling("."));
+                    "cd " + DATA + " && tar -x -f - && sync -f .",
+                    Optional.of(changes),
+                    none);
         }
+        Files.delete(backup);
+        DurableFiles.sync(backup.resolveSibling("."));
     }
 
     private boolean hasData(String pod) throws IOException, InterruptedException {

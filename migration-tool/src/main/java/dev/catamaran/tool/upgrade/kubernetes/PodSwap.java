@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,6 +22,7 @@ record PodSwap(
         WorkloadControl set,
         PodControl pods,
         PodData data,
+        Consumer<String> log,
         ContainerSettings settings,
         ReleaseImages images) {
     /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
@@ -73,7 +75,7 @@ record PodSwap(
         if (keepsData()
                 && set.waiter().forPod(pod, one -> !one.isDeleted()).isRunning()
                 && data.losesData(pod)) {
-            pods.stopOriginal(pod);
+            data.stopAndSaveChanges(pod, set.waiter().ticker(), log);
         }
         replace(pod, keepsData() ? idle() : next);
     }
@@ -116,6 +118,17 @@ record PodSwap(
                 return;
             }
             set.use(template.pod(), template.secret());
+            if (templates().target().isDeployment()) {
+                // until then, its ReplicaSet would make another pod of the old template
+                set.waiter()
+                        .until(
+                                "the Deployment to end its pod",
+                                () ->
+                                        set.api().find(Kind.POD, pod.name()).map(Pod::new).stream()
+                                                        .allMatch(Pod::isDeleted)
+                                                ? ""
+                                                : "it has not been deleted");
+            }
             set.api().delete(pod, idle().made(pod) ? 1 : STOP_SECONDS);
         }
     }

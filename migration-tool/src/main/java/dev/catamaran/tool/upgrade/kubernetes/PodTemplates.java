@@ -466,7 +466,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         }
     }
 
-    private static void setVariable(ObjectNode container, String name, String value) {
+    static void setVariable(ObjectNode container, String name, String value) {
         Json.remove(container, "env", entry -> Json.text(entry, "/name").equals(name));
         container.withArrayProperty("env").addObject().put("name", name).put("value", value);
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,6 +50,28 @@ final class WorkloadEdits {
                             ((ObjectNode) copy.nacos()).put("imagePullPolicy", "IfNotPresent");
                     if (id.contains(repository + "@")) {
                         nacos.put("image", id);
+                    }
+                });
+    }
+
+    /** The pod of a StatefulSet keeps its host name anyway. */
+    static Workload withIdentity(Workload workload, Pod running, RaftIdentity identity) {
+        return edit(
+                workload,
+                copy -> {
+                    identity.variables()
+                            .forEach(
+                                    (name, value) ->
+                                            PodTemplates.setVariable(
+                                                    (ObjectNode) copy.nacos(), name, value));
+                    if (identity.ip().isEmpty() && copy.kind() == Kind.DEPLOYMENT) {
+                        copy.template()
+                                .withObject("/spec")
+                                .put(
+                                        "hostname",
+                                        running.json()
+                                                .at("/spec/hostname")
+                                                .asString(running.name()));
                     }
                 });
     }

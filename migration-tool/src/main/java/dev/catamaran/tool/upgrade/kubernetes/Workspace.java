@@ -65,6 +65,11 @@ record Workspace(Path root) {
         return folder("data").resolve(pod + "-running.tar.gz");
     }
 
+    /** The files that a single server has written since then. */
+    Path changedData(String pod) throws IOException {
+        return folder("data").resolve(pod + "-changes.tar");
+    }
+
     void writeFinal(String name, String text) throws IOException {
         new SavedFiles(root.resolve(FINAL), "").write(name, text);
     }

@@ -27,6 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeKubernetes extends ApiClient {
 
+    static final String LAST_WRITE = " last-write";
+
     /** By RESOURCE/NAME. */
     final Map<String, ObjectNode> objects = new TreeMap<>();
 
@@ -170,6 +172,13 @@ final class FakeKubernetes extends ApiClient {
         ObjectNode pod = server(name);
         assertThat(new Pod(pod).image(container)).as("the container %s", container).isNotEmpty();
         Matcher choice = Pattern.compile("echo (\\w+) \\w+ >next").matcher(script);
+        if (script.contains("'TERM'") && isDeployment) {
+            // it acknowledges a write while it shuts down, and its container ends soon
+            storage.merge(storageOf(pod), LAST_WRITE, String::concat);
+            pod.put("ending", true);
+        } else if (pod.has("ending")) {
+            throw new IOException("exit code 137");
+        }
         if (choice.find()) {
             pod.put("choice", choice.group(1));
         } else if (script.contains("tar -c")) {

@@ -83,6 +83,9 @@ kubernetes: {namespace: prod, %s: nacos, container: server, dir: ., image: "%s",
     protected void assertHandedBack() {
         assertThat(cluster.objects.keySet())
                 .noneMatch(key -> key.matches(".*(companion|trial|budgets).*"));
+        if (file.nodes().size() == 1) {
+            assertThat(cluster.data("nacos-0")).contains(FakeKubernetes.LAST_WRITE);
+        }
         JsonNode live =
                 cluster.objects.getOrDefault(
                         "statefulsets/nacos", cluster.objects.get("deployments/nacos"));

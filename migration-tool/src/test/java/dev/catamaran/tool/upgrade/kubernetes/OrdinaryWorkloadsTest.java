@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.yaml;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.container.FakeContainer;
+import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -141,5 +143,26 @@ class OrdinaryWorkloadsTest {
                         "nacos:2.5.1",
                         "$patch: delete")
                 .doesNotContain(Fixtures.TOKEN, "shipper", "PREFER_HOST_MODE", "tolerations");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.9, /spec/containers/1/env/4/value", "nacos-5f-x, /spec/hostname"})
+    void theWayBackOfASingleServerClaimsTheAddressOfItsRaft(String voter, String field)
+            throws Exception {
+        RaftIdentity identity =
+                RaftIdentity.read(
+                                (script, out) ->
+                                        out.write(
+                                                ("jraft.StablePBMeta\b\1\22\16" + voter + ":7848")
+                                                        .getBytes(UTF_8)))
+                        .orElseThrow();
+
+        Workload edited =
+                WorkloadEdits.withIdentity(
+                        new Workload(Fixtures.deployment(), "server"),
+                        new Pod(yaml("metadata: {name: nacos-5f-x}")),
+                        identity);
+
+        assertThat(Json.text(edited.template(), field)).isEqualTo(voter);
     }
 }
