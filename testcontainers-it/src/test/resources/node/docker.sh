@@ -59,17 +59,17 @@ END
 }
 
 start_hosts() {
-    local n server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir=/var/lib/mysql --performance-schema=OFF --skip-log-bin)
+    local n hosts=() server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir=/var/lib/mysql --performance-schema=OFF --skip-log-bin)
     ssh-keygen -q -t ed25519 -N '' -f "$dir/key"
     echo "* $(<"$dir/key.pub")" >"$dir/known-hosts"
     printf '%s\n' "IdentityFile $dir/key" "UserKnownHostsFile $dir/known-hosts" >"$dir/ssh-config"
     run iptables -P FORWARD ACCEPT
-    for n in 1 2 3; do start_host $n & done
+    for n in 1 2 3; do start_host $n & hosts+=($!); done
     run "${server[@]}" --initialize-insecure
     run "${server[@]}" --daemonize --socket=/run/mysql.sock --log-error="$dir/node/log/mysql.log" \
         --loose-mysql-native-password=ON --tls-version= --loose-mysqlx=OFF --skip-name-resolve
     "$here/nacos-database.sh" "$nacos1" | run "$mysql/bin/mysql" --no-defaults -uroot --socket=/run/mysql.sock
-    wait
+    for n in "${hosts[@]}"; do wait "$n"; done
     printf '%s\n' "NACOS_SERVERS=$(echo $NODE_IP{1,2,3}:8848)" SPRING_DATASOURCE_PLATFORM=mysql \
         MYSQL_SERVICE_{HOST=$NODE_IP,DB_NAME=nacos_devtest,USER=nacos,PASSWORD=nacos} >>"$dir/nacos.env"
     for n in 1 2; do

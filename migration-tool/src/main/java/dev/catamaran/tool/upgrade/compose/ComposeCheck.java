@@ -74,7 +74,8 @@ final class ComposeCheck extends EngineCheck {
                 .filter(one -> one.serves(compose.project(), service))
                 .allMatch(
                         one ->
-                                one.imageName().equals(image)
+                                image.isEmpty()
+                                        || one.imageName().equals(image)
                                         || one.imageName().equals(one.pinnedImage()));
     }
 

@@ -114,6 +114,14 @@ final class ComposeFindings {
                 ("give the running image a tag (docker tag %.19s NAME:VERSION), and write that as"
                                 + " image in the Compose file; no restart is needed")
                         .formatted(container.imageId());
+        if (image.isEmpty()) {
+            add(
+                    "own-build",
+                    "the service "
+                            + service
+                            + " builds its own image, whose changes the target would lack",
+                    "if it only adds settings, " + remedy);
+        }
         // a floating tag is pinned for the way back
         if (!ImageName.floats(image) && !imageId.equals(Optional.of(container.imageId()))) {
             add("file-differs", "%s does not run the image %s".formatted(service, image), remedy);

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -113,6 +114,36 @@ record ContainerDefinition(
             }
         }
         return missing;
+    }
+
+    /**
+     * The options that publish these ports at the addresses at which this port of the machine is
+     * published.
+     */
+    List<String> publishLike(int machinePort, int... ports) {
+        return values("--publish").stream()
+                .map(Pattern.compile("(.*:|)" + machinePort + ":\\d+")::matcher)
+                .filter(Matcher::matches)
+                .flatMap(
+                        own ->
+                                IntStream.of(ports)
+                                        .mapToObj(
+                                                port ->
+                                                        "--publish="
+                                                                + own.group(1)
+                                                                + port
+                                                                + ":"
+                                                                + port))
+                .toList();
+    }
+
+    boolean mayHaveSecretOptions() {
+        return options.stream()
+                .anyMatch(
+                        one ->
+                                one.matches(
+                                        "(?is)--(health-cmd|log-opt|label)=.*(pass|token|secret|auth|key|user|@|"
+                                            + " -u).*"));
     }
 
     String envFile() {

@@ -26,6 +26,7 @@ import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -38,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -233,7 +233,7 @@ public final class DockerPlatform extends EnginePlatform {
                 helper(first, docker.at(address).name(), settings(first).companion(), at.port())
                         .with(List.of("--restart=unless-stopped"));
         return at.host().equals(DockerHosts.member(first).host())
-                ? published(companion, at.port(), at.port() + 1000, at.port() + 1001)
+                ? published(first, companion, at.port(), at.port() + 1000, at.port() + 1001)
                 : companion.with(List.of("--network-alias=" + at.host()));
     }
 
@@ -245,20 +245,18 @@ public final class DockerPlatform extends EnginePlatform {
                 .withImage(docker.nacos2Image(), ImageVariables.atPort(variables, port));
     }
 
-    private static ContainerDefinition published(ContainerDefinition helper, int... ports) {
-        return helper.usesHostNetwork()
-                ? helper
-                : helper.with(
-                        IntStream.of(ports)
-                                .mapToObj(port -> "--publish=" + port + ":" + port)
-                                .toList());
+    /** Publishes a helper's ports only where the server's is, since it serves the same configs. */
+    private ContainerDefinition published(String node, ContainerDefinition helper, int... ports)
+            throws IOException {
+        return helper.with(
+                original(node).definition().publishLike(DockerHosts.member(node).port(), ports));
     }
 
     private ContainerDefinition trialOf(String address) throws IOException {
         int port = trialPort(file.addresses().stream());
         ContainerDefinition trial =
                 helper(address, docker.at(address).name() + TRIAL, settings(address).trial(), port);
-        return engine(address).isLocal() ? trial : published(trial, port);
+        return engine(address).isLocal() ? trial : published(address, trial, port);
     }
 
     @Override
@@ -374,12 +372,16 @@ public final class DockerPlatform extends EnginePlatform {
                     original.definition().variables(),
                     now.variables(),
                     original.addedPorts(),
-                    original.volume());
+                    original.driversVolume());
             return changes.write(saved, name(address) + ".")
                     + " Until then, Compose may start the old release again.";
         }
         saved.write(name(address) + ".env", now.envFile());
-        return "to make its container again, use this in place of your old line: "
-                + now.runLine(saved.folder().resolve(name(address) + ".env"));
+        String line = now.runLine(saved.folder().resolve(name(address) + ".env"));
+        if (now.mayHaveSecretOptions()) {
+            saved.write(name(address) + ".sh", line + "\n");
+            line = "sh " + Bash.quoted(saved.folder().resolve(name(address) + ".sh").toString());
+        }
+        return "to make its container again, use this in place of your old line: " + line;
     }
 }

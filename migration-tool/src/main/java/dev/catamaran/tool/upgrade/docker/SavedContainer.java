@@ -42,6 +42,14 @@ record SavedContainer(
         return Optional.of(addedVolume).filter(name -> !name.isEmpty());
     }
 
+    /** The volume that this upgrade adds, or that one has added which was rolled back. */
+    Optional<String> driversVolume() {
+        return durable().values("--volume").stream()
+                .filter(mount -> mount.matches("[^/]+-data-[0-9a-f]{8}:" + EnginePlatform.DATA))
+                .map(mount -> mount.substring(0, mount.indexOf(':')))
+                .findFirst();
+    }
+
     /** Its definition with the data on a volume. */
     ContainerDefinition durable() {
         return definition.with(

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -62,6 +63,28 @@ final class FinalFiles {
                             + YamlText.of(values));
         }
         return files;
+    }
+
+    /**
+     * Helm restores a mount that the chart declares, and no value is known that would name the new
+     * claim.
+     */
+    static Optional<String> chartWarning(Workload workload) {
+        Workload declared =
+                new Workload(
+                        Json.object().set("spec", WorkloadEdits.declaredSpec(workload)),
+                        workload.container());
+        return declared.mountAt(Workload.DATA)
+                .filter(
+                        any ->
+                                isOfHelm(workload.json())
+                                        && WorkloadEdits.hasAddedClaim(workload.template()))
+                .map(
+                        any ->
+                                "The data is not durable yet: the next helm upgrade would start the server on the chart's empty volume. First make the chart mount the claim %s at %s."
+                                        .formatted(
+                                                new ObjectNames(workload.name()).data(),
+                                                Workload.DATA));
     }
 
     static boolean isOfHelm(JsonNode statefulSet) {

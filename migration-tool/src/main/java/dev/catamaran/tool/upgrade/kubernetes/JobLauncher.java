@@ -203,6 +203,17 @@ public final class JobLauncher {
                         secrets ->
                                 driver.withObject("/spec/template/spec")
                                         .set("imagePullSecrets", secrets));
+        // the driver's claim may be bound to a node that was chosen without this affinity
+        JsonNode affinity = driver.at("/spec/template/spec/affinity");
+        if (kubectl.find(Kind.CLAIM, name)
+                .filter(
+                        claim ->
+                                affinity.findValue("matchFields") != null
+                                        || !claim.at("/metadata/labels")
+                                                .has(PodTemplates.HELPER_LABEL))
+                .isPresent()) {
+            driver.withObject("/spec/template/spec").remove("affinity");
+        }
         try {
             kubectl.apply(List.of(Json.pod(name, driver.at("/spec/template"))), true);
             if (!kubectl.hasClaim(name)) {

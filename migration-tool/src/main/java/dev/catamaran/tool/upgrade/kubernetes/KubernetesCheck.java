@@ -194,6 +194,12 @@ final class KubernetesCheck {
             live.withObject("/spec").set(saved.strategyKey(), saved.strategy());
             live.remove("status");
         }
+        if (workspace.hasStatefulSet()
+                && WorkloadEdits.hasAddedClaim(live.at("/spec/template"))
+                && PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
+            WorkloadEdits.keepDeclaredSpec(
+                    live, new Workload(workspace.statefulSet(), target.container()));
+        }
         return live;
     }
 

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The platform {@code kubernetes}, inside the driver's pod. Every command can be repeated. */
 public final class KubernetesPlatform implements ServerControl {
@@ -400,7 +401,11 @@ public final class KubernetesPlatform implements ServerControl {
                 "The claim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you need them no more."
                         .formatted(name));
         try {
-            String next = advice(parts(), upgraded);
+            String next =
+                    (advice(parts(), upgraded)
+                                    + " "
+                                    + FinalFiles.chartWarning(parts().workload()).orElse(""))
+                            .strip();
             if (!next.isEmpty()) {
                 // the operator must see this even without opening the report
                 log.accept(next);
@@ -415,15 +420,26 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
+        JsonNode strategy =
+                new Workload(api().get(Kind.of(target), target.workload()), "").strategy();
+        String onDelete =
+                !target.isDeployment() && !strategy.equals(with.workload().strategy())
+                        ? " The StatefulSet keeps updateStrategy OnDelete, since some pods differ"
+                                + " from its template. Delete them one at a time before you change"
+                                + " that."
+                        : "";
         if (upgraded) {
             return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
-                    .formatted(
-                            target.dir(),
-                            Workspace.FINAL,
-                            FinalFiles.isOfHelm(with.workload().json())
-                                    ? FinalFiles.VALUES
-                                    : FinalFiles.MANIFEST,
-                            FinalFiles.isOfHelm(with.workload().json()) ? "values" : "manifest");
+                            .formatted(
+                                    target.dir(),
+                                    Workspace.FINAL,
+                                    FinalFiles.isOfHelm(with.workload().json())
+                                            ? FinalFiles.VALUES
+                                            : FinalFiles.MANIFEST,
+                                    FinalFiles.isOfHelm(with.workload().json())
+                                            ? "values"
+                                            : "manifest")
+                    + onDelete;
         }
         if (api().find(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())
                 .isPresent()) {
@@ -438,7 +454,7 @@ public final class KubernetesPlatform implements ServerControl {
                 ? "The StatefulSet has your template again, with updateStrategy OnDelete. Pods that"
                         + " the driver made keep an idle container until you delete them, one at a"
                         + " time."
-                : "";
+                : onDelete;
     }
 
     @Override

@@ -88,9 +88,17 @@ final class NextPodsCheck {
             notes.add(
                     "No claim keeps the server's data, so it moves to the new claim %s."
                             .formatted(templates().names().data()));
+            FinalFiles.chartWarning(workload).ifPresent(notes::add);
         } else if (workload.mountAt(Workload.DATA)
                 .filter(mount -> workload.volume(mount).has("hostPath"))
                 .isPresent()) {
+            if (machines.size() > 1 && machines.size() < workload.replicas()) {
+                add(
+                        "unsupported",
+                        "the data is in folders of the nodes, and some pods share a node, so a new"
+                                + " pod might not find its own",
+                        "give each server a node of its own, one at a time");
+            }
             workload = WorkloadEdits.onNodes(workload, machines);
             notes.add(
                     "The data is in a folder of the node, so the pods are kept on %s. It is still lost with its node."

@@ -30,27 +30,41 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     private static final String PACK =
             "cd "
                     + DATA
-                    + " && { tar -cz -f - --exclude=./config-data --exclude=./tenant-config-data ."
-                    + " || [ $? = 1 ]; }";
+                    + " && { tar -cz -f - --exclude='./.catamaran-*' --exclude=./config-data"
+                    + " --exclude=./tenant-config-data . || [ $? = 1 ]; }";
 
     /** Is missing in a container that has restarted since its backup, and so has lost its data. */
-    private static final String BACKED_UP = "/home/nacos/.catamaran-backed-up";
+    private static final String BACKED_UP = DATA + "/.catamaran-backed-up";
 
     /** Long after the signal at which a server stops taking requests. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(8);
 
     private static final String UNPACK = "cd " + DATA + " && tar -xz -f - && touch " + HAS_DATA;
 
-    /** Backs up a running Nacos 1.x server, with which a new replacement begins. */
+    /** Backs up a running server, with which a new replacement begins. */
     void backUp(String pod) throws IOException, InterruptedException {
         Path backup = workspace.backup(pod + "-running", ".tar.gz");
+        if (!losesData(pod) || hasRestartedEmpty(pod)) {
+            save(pod, workload.container(), PACK, backup);
+            return;
+        }
         // BusyBox compares times in whole seconds
         save(pod, workload.container(), "touch " + BACKED_UP + " && sleep 1 && " + PACK, backup);
-        if (losesData(pod)) {
-            Files.copy(backup, workspace.runningData(pod), StandardCopyOption.REPLACE_EXISTING);
-            Files.deleteIfExists(workspace.stoppedData(pod));
-            Files.deleteIfExists(workspace.changedData(pod));
-        }
+        Files.copy(backup, workspace.runningData(pod), StandardCopyOption.REPLACE_EXISTING);
+        Files.deleteIfExists(workspace.stoppedData(pod));
+        Files.deleteIfExists(workspace.changedData(pod));
+    }
+
+    /**
+     * Whether an interrupted stop has cost a single server its data, so that only the driver's copy
+     * has it.
+     */
+    private boolean hasRestartedEmpty(String pod) throws IOException, InterruptedException {
+        return Files.exists(workspace.changedData(pod))
+                && Files.exists(workspace.runningData(pod))
+                && !api.shell(pod, workload.container())
+                        .text("[ -f " + BACKED_UP + " ] || echo lost")
+                        .isBlank();
     }
 
     /** Copies the data of the operator's pod, unless an interrupted stop has done so. */
@@ -110,6 +124,14 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
             throws IOException, InterruptedException {
         String pack = Bash.script("kubernetes/pack-changes.sh", BACKED_UP);
         String stop = PodControl.signal("java", "STOP") + PodControl.signal("java", "TERM");
+        if (hasRestartedEmpty(pod)) {
+            log.accept(
+                    "  warning: the container has restarted empty, so the data from its earlier"
+                            + " stop is used. What it has stored since is only in the backups");
+            return;
+        }
+        // if this fails, the server has not been touched
+        save(pod, workload.container(), pack, workspace.changedData(pod));
         long began = ticker.nowMs();
         long copiedAt = -1;
         int failures = 0;

@@ -146,9 +146,14 @@ record Workload(JsonNode json, String container) {
      * pods on their nodes.
      */
     boolean keepsData() {
+        // earlier versions saved no variables, and their jobs carry all data that is on no claim
         return mountAt(DATA)
-                .map(this::volume)
-                .filter(volume -> !volume.has("emptyDir") && !volume.has("ephemeral"))
+                .filter(
+                        mount ->
+                                isClaim(mount)
+                                        || (json.has(VARIABLES)
+                                                && Stream.of("emptyDir", "ephemeral")
+                                                        .noneMatch(volume(mount)::has)))
                 .isPresent();
     }
 

@@ -127,9 +127,18 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         // operator's
         if (api.find(Kind.DISRUPTION_BUDGET, names().upgrade()).isPresent()) {
             JsonNode live = api.get(workload().kind(), workload().name()).at("/spec/template");
+            // an interrupted stop has left the operator's pod, and the new claim is still empty
+            boolean unfilled =
+                    WorkloadEdits.hasAddedClaim(template)
+                            && pods.stream()
+                                    .anyMatch(pod -> !WorkloadEdits.hasAddedClaim(pod.json()));
+            JsonNode declared = WorkloadEdits.declaredSpec(workload());
+            JsonNode next = unfilled ? declared.path("template") : template;
+            JsonNode strategy =
+                    unfilled ? declared.path(workload().strategyKey()) : workload().strategy();
             set(
-                    workload().kind() == Kind.DEPLOYMENT ? live : template,
-                    current ? workload().strategy() : interimStrategy(),
+                    workload().kind() == Kind.DEPLOYMENT ? live : next,
+                    current ? strategy : interimStrategy(),
                     false);
         }
         api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());

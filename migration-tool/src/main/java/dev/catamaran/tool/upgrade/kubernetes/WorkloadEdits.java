@@ -26,6 +26,11 @@ final class WorkloadEdits {
         return workload.json().path(workload.json().has(DECLARED) ? DECLARED : "spec");
     }
 
+    /** After a rollback the live workload has edits that the operator's manifest may still lack. */
+    static void keepDeclaredSpec(ObjectNode live, Workload saved) {
+        live.set(DECLARED, declaredSpec(saved));
+    }
+
     private static Workload edit(Workload workload, Consumer<Workload> change) {
         Workload copy =
                 new Workload(
@@ -103,7 +108,20 @@ final class WorkloadEdits {
     }
 
     static Workload onNodes(Workload workload, Set<String> nodes) {
-        return edit(workload, copy -> requireNodes(copy.template(), nodes));
+        return edit(
+                workload,
+                copy -> {
+                    requireNodes(copy.template(), nodes);
+                    if (nodes.size() > 1) {
+                        // so the only node left for a pod is its own
+                        copy.template()
+                                .withArray(
+                                        "/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution")
+                                .addObject()
+                                .put("topologyKey", "kubernetes.io/hostname")
+                                .set("labelSelector", copy.json().at("/spec/selector"));
+                    }
+                });
     }
 
     static void requireNodes(JsonNode template, Set<String> nodes) {

@@ -6,6 +6,6 @@ set -e
 cd /home/nacos/data
 # some builds of tar refuse an empty list
 touch .copied
-find . -type f -newer "$1" ! -path '*config-data/*' >"$1.list"
+find . -type f -newer "$1" ! -path '*config-data/*' >/tmp/catamaran-changes
 # tar ends with 1 when a file changed while it was read
-tar -c -f - -T "$1.list" || [ $? = 1 ]
+tar -c -f - -T /tmp/catamaran-changes || [ $? = 1 ]

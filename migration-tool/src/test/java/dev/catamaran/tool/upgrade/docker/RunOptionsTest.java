@@ -93,4 +93,20 @@ team             | com.docker.swarm.task       | supervisor
                 .extracting(Finding::check)
                 .containsExactly(check);
     }
+
+    @Test
+    void aHelperIsPublishedNoWiderThanItsServer() throws IOException {
+        assertThat(definition().publishLike(18848, 8868))
+                .containsExactly("--publish=127.0.0.1:8868:8868");
+    }
+
+    @Test
+    void aVolumeFromBeforeARollbackStaysAmongTheChanges() throws IOException {
+        ContainerDefinition returned =
+                definition().with(List.of("--volume=nacos-data-01234567:/home/nacos/data"));
+        assertThat(
+                        new SavedContainer("id", returned, "", "", List.of(), new byte[0])
+                                .driversVolume())
+                .contains("nacos-data-01234567");
+    }
 }

@@ -102,6 +102,12 @@ final class FakeKubernetes extends ApiClient {
         return storage.getOrDefault(storageOf(server(name)), "");
     }
 
+    /** As the kubelet does after process 1 has ended. */
+    void restartEmpty(String name) {
+        storage.remove(storageOf(server(name)));
+        server(name).remove("ending");
+    }
+
     String running(String name) {
         Pod pod = new Pod(server(name));
         if (!pod.isTransitional()) {
@@ -179,7 +185,9 @@ final class FakeKubernetes extends ApiClient {
         } else if (pod.has("ending")) {
             throw new IOException("exit code 137");
         }
-        if (choice.find()) {
+        if (script.contains("echo lost") && data(name).isEmpty()) {
+            out.write('y');
+        } else if (choice.find()) {
             pod.put("choice", choice.group(1));
         } else if (script.contains("tar -c")) {
             out.write(data(name).getBytes(UTF_8));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.platform.FakePrograms;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.PlatformContract;
@@ -12,6 +13,7 @@ import dev.catamaran.tool.upgrade.platform.ServerControl;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -91,5 +93,20 @@ kubernetes: {namespace: prod, %s: nacos, container: server, dir: ., image: "%s",
                         "statefulsets/nacos", cluster.objects.get("deployments/nacos"));
         assertThat(Json.text(new Workload(live, "server").nacos(), "/image"))
                 .isEqualTo(running(file.addresses().get(0)));
+    }
+
+    @Test
+    void aServerThatRestartsEmptyAfterAnInterruptedStopGetsItsDataBack() throws Exception {
+        begin(Way.SINGLE);
+        String server = file.addresses().get(0);
+        run(server, "backup-running");
+        Workspace workspace = new Workspace(folder);
+        new PodData(cluster, workspace, new Workload(workspace.statefulSet(), "server"))
+                .stopAndSaveChanges("nacos-0", new InstantTicker(), line -> {});
+        cluster.restartEmpty("nacos-0");
+
+        replace(server, "backup-running stop-old", "prepare-new start-new", TARGET);
+
+        assertThat(data(server)).contains(FakeKubernetes.LAST_WRITE);
     }
 }

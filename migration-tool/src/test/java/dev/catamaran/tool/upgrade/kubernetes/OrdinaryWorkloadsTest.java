@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +93,8 @@ class OrdinaryWorkloadsTest {
                                         .put("name", name)
                                         .put("mountPath", "/home/nacos/" + path));
 
-        assertThat(workload.keepsData()).isTrue();
+        assertThat(workload.withVariables(Map.of()).keepsData()).isTrue();
+        assertThat(workload.keepsData()).as("as an earlier version saved it").isFalse();
         assertThat(
                         templates(workload)
                                 .helper("trial", Map.of(), Fixtures.SETTINGS)
@@ -164,5 +166,28 @@ class OrdinaryWorkloadsTest {
                         identity);
 
         assertThat(Json.text(edited.template(), field)).isEqualTo(voter);
+    }
+
+    @Test
+    void noPodMayLandOnThePeersFolderOfANode() {
+        JsonNode affinity =
+                WorkloadEdits.onNodes(workload, Set.of("a", "b", "c"))
+                        .template()
+                        .at("/spec/affinity");
+        assertThat(affinity.findValues("matchFields")).hasSize(3);
+        assertThat(affinity.path("podAntiAffinity").findValue("labelSelector"))
+                .isEqualTo(set.at("/spec/selector"));
+    }
+
+    @Test
+    void aChartsOwnEmptyDirIsCalledNotDurable() {
+        set.withObject("/metadata/annotations").put("meta.helm.sh/release-name", "nacos");
+        assertThat(FinalFiles.chartWarning(WorkloadEdits.withClaim(workload, "c"))).isEmpty();
+        server.withArrayProperty("volumeMounts")
+                .add(yaml("{name: data, mountPath: /home/nacos/data}"));
+        assertThat(FinalFiles.chartWarning(WorkloadEdits.withClaim(workload, "c")))
+                .get()
+                .asString()
+                .contains("helm upgrade");
     }
 }

@@ -82,7 +82,7 @@ public abstract class PlatformContract {
                 .collect(Collectors.joining("", "nodes:\n", ""));
     }
 
-    private void begin(Way way) throws Exception {
+    protected void begin(Way way) throws Exception {
         file =
                 UpgradeFileReader.parse(
                         "file",
@@ -96,7 +96,7 @@ public abstract class PlatformContract {
         assertThat(trials).isEqualTo(file.hosts().isPresent() ? 0 : 2);
     }
 
-    private void run(String address, String commands) throws Exception {
+    protected void run(String address, String commands) throws Exception {
         Step step =
                 file.hasMembers()
                         ? Step.of(Step.Kind.CATAMARAN)
@@ -119,7 +119,7 @@ public abstract class PlatformContract {
     }
 
     /** Replaces one server, which must keep its records and touch no other. */
-    private void replace(String node, String stop, String start, String image) throws Exception {
+    protected void replace(String node, String stop, String start, String image) throws Exception {
         List<String> others =
                 file.addresses().stream().filter(other -> !other.equals(node)).toList();
         List<String> before = others.stream().map(other -> running(other) + data(other)).toList();
@@ -218,7 +218,7 @@ public abstract class PlatformContract {
         }
     }
 
-    private static final class InstantTicker implements Ticker {
+    public static final class InstantTicker implements Ticker {
         private long nowMs;
 
         @Override
