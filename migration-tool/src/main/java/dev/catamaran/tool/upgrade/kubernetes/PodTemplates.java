@@ -161,6 +161,10 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         ObjectNode nacos = nacos(template).put("image", target.image());
         nacos.remove(PROBES).remove("lifecycle");
         nacos.set("command", Json.of(List.of("sleep", "86400")));
+        if (target.isDeployment()) {
+            // its controller deletes the pod first, and the kubelet keeps to that grace period
+            template.withObject("/spec").put("terminationGracePeriodSeconds", 1);
+        }
         nacos.set("readinessProbe", portProbe());
         return stamped(template, Map.of());
     }
@@ -273,7 +277,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                     .withObject("/resources")
                     .putObject("limits")
                     .put("cpu", "250m")
-                    .put("memory", "256Mi");
+                    .put("memory", "256Mi")
+                    .retain(workload.nacos().at("/resources/limits").propertyNames());
         }
         template.withArray("/spec/containers").add(container);
         return container;
@@ -341,7 +346,13 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     /** A quota may demand limits, and then the servers have them too. */
     private JsonNode helperResources(String memory) {
         ObjectNode resources = Json.object();
-        resources.putObject("requests").put("cpu", "100m").put("memory", memory);
+        ObjectNode requests = resources.putObject("requests").put("memory", memory);
+        // a busy node shares its processors by these requests, so a higher one would starve the
+        // server
+        long millicores = Math.round(1000 * QuotaRoom.use(workload.template(), "requests.cpu"));
+        if (millicores > 0) {
+            requests.put("cpu", Math.min(100, millicores) + "m");
+        }
         JsonNode limits = workload.nacos().at("/resources/limits");
         return limits.isMissingNode() ? resources : resources.set("limits", limits);
     }

@@ -190,4 +190,13 @@ class OrdinaryWorkloadsTest {
                 .asString()
                 .contains("helm upgrade");
     }
+
+    @Test
+    void aHelperAsksForNoMoreProcessorTimeThanTheServer() {
+        server.withObject("/resources/requests").put("cpu", "10m");
+        assertThat(templates(workload).probe("node", List.of()).findValuesAsString("cpu"))
+                .containsOnly("10m");
+        server.set("resources", yaml("limits: {memory: 2Gi}"));
+        assertThat(templates(workload).probe("node", List.of()).findValues("cpu")).isEmpty();
+    }
 }
