@@ -62,4 +62,7 @@ public interface PlatformInspector {
     default Set<String> databaseDigests() throws IOException, InterruptedException {
         return Set.of();
     }
+
+    /** Fails if a single server cannot return from this release, as after a cleanup. */
+    default void requireWayBack(String release) throws IOException, InterruptedException {}
 }

@@ -1,8 +1,12 @@
 package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.ExitCodes;
+import dev.catamaran.tool.command.common.JournalOptions;
+import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
+import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Kind;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
@@ -44,6 +48,7 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
     @Mixin private UpgradeOptions options;
+    @Mixin private JournalOptions journals;
 
     @Option(
             names = "--backups",
@@ -76,20 +81,29 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
             try {
                 requireEnded(session);
                 found = cleanup.list();
-            } catch (IOException e) {
+            } catch (IOException | StepFailedException e) {
                 return session.printer().refusal(String.valueOf(e.getMessage()));
             }
             return clean(cleanup, found, session.printer());
         }
     }
 
-    private static void requireEnded(UpgradeOptions.Session session) throws IOException {
+    private void requireEnded(UpgradeOptions.Session session)
+            throws IOException, StepFailedException {
         if (JobLauncher.isNeeded(session.file())) {
             // the servers are out of reach, so the list tells by the objects of Kubernetes
             return;
         }
+        // the rollback of a single server holds no lock
+        Optional<String> open =
+                UpgradeRun.unfinished(
+                                journals,
+                                new UpgradeJob(
+                                        session.observer(), session.source(), session.jobs(), ""))
+                        .map(Job::id);
         for (String address : session.file().addresses()) {
-            Optional<String> job = session.cluster().read(address, Canary.LOCK);
+            Optional<String> job =
+                    open.isPresent() ? open : session.cluster().read(address, Canary.LOCK);
             if (job.isPresent()) {
                 throw new IOException(
                         "job "

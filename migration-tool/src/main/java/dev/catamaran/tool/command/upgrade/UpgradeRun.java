@@ -154,7 +154,7 @@ final class UpgradeRun {
                             session.source(),
                             folders,
                             new ToolVersion().getVersion()[0]);
-            Optional<Job> unfinished = unfinished(job);
+            Optional<Job> unfinished = unfinished(journals, job);
             // before any server is read, since the platform resolves the names of containers
             Platform platform = session.platformForCheck();
             Admission admission = job.admission(unfinished, takeOver);
@@ -164,6 +164,15 @@ final class UpgradeRun {
                         case ROLLBACK -> admission.rollback(platform.inspector()::targetRelease);
                         case RESTART -> admission.restart(platform);
                     };
+            if (goal == Goal.ROLLBACK
+                    && unfinished.isEmpty()
+                    && session.file().way() == Way.SINGLE) {
+                try {
+                    platform.inspector().requireWayBack(progress.steps().get(0).to());
+                } catch (IOException e) {
+                    throw new StepFailedException("the rollback cannot begin: " + e.getMessage());
+                }
+            }
             List<Step> steps = steps(progress, verb);
             if (dryRun) {
                 return printer.plan(session.file(), steps);
@@ -200,7 +209,8 @@ final class UpgradeRun {
     }
 
     /** Makes no journal, so that a dry run or a refusal leaves nothing behind. */
-    private Optional<Job> unfinished(UpgradeJob job) throws IOException, StepFailedException {
+    static Optional<Job> unfinished(JournalOptions journals, UpgradeJob job)
+            throws IOException, StepFailedException {
         try (Journal journal = journals.openExisting(System.getenv())) {
             return job.unfinished(journal);
         } catch (NoJournalException none) {

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.registry.settings.ProcessSettings;
-import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +32,21 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         Kind settings = platform.file.nodes().size() == 1 ? Kind.OLD_RELEASE : Kind.SECRETS;
         addLocal(all, settings, "project.json", "secret-seed");
         addLocal(all, Kind.SECRETS, "compose.helpers.yaml", "compose.catamaran.yaml");
-        addLocal(all, Kind.BACKUPS, "backup");
+        Path backups = platform.saved.folder().resolve("backup");
+        if (!Files.notExists(backups)) {
+            try (Stream<Path> files = Files.list(backups)) {
+                addLocal(
+                        all,
+                        Kind.BACKUPS,
+                        files.map(Path::toString)
+                                .filter(
+                                        name ->
+                                                name.matches(
+                                                        ".*(/database|-running|-stopped)-\\d{8}T\\d{6}Z\\.(sql|tar)"))
+                                .sorted()
+                                .toArray(String[]::new));
+            }
+        }
         for (String address : platform.file.addresses()) {
             String name = platform.name(address);
             addLocal(
@@ -63,15 +76,7 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         for (String name : names) {
             Path file = platform.saved.folder().resolve(name);
             if (!Files.notExists(file)) {
-                try (Stream<Path> tree = Files.walk(file)) {
-                    all.add(
-                            new Leftover(
-                                    LOCAL,
-                                    kind,
-                                    false,
-                                    tree.mapToLong(one -> one.toFile().length()).sum() >> 20,
-                                    file.toString()));
-                }
+                all.add(new Leftover(LOCAL, kind, false, Files.size(file) >> 20, file.toString()));
             }
         }
     }
@@ -82,7 +87,7 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         for (Leftover one : chosen) {
             log.accept("removing " + one.path());
             if (one.node().equals(LOCAL)) {
-                HomeCopy.remove(Path.of(one.path()));
+                Files.delete(Path.of(one.path()));
             } else {
                 platform.engine(one.node())
                         .shell(platform.existing(one.node()))

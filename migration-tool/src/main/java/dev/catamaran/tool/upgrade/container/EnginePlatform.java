@@ -383,4 +383,9 @@ public abstract class EnginePlatform implements ServerControl {
     public Cleanup cleanup() {
         return new EngineCleanup(this);
     }
+
+    @Override
+    public void requireWayBack(String release) throws IOException {
+        saved.settings(name(file.addresses().get(0)));
+    }
 }

@@ -285,4 +285,12 @@ public final class HostsPlatform implements ServerControl {
     public Cleanup cleanup() {
         return new HostsCleanup(file, context.directory());
     }
+
+    @Override
+    public void requireWayBack(String release) throws IOException, InterruptedException {
+        Output output = at(file.addresses().get(0)).ask("way-back", release);
+        if (output.exitCode() != 0) {
+            throw new IOException(output.error());
+        }
+    }
 }

@@ -462,4 +462,9 @@ public final class KubernetesPlatform implements ServerControl {
         return new KubernetesCleanup(
                 new Kubectl(target.context(), target.namespace()), target, file.addresses());
     }
+
+    @Override
+    public void requireWayBack(String release) throws IOException {
+        parts();
+    }
 }

@@ -62,7 +62,7 @@ public record Step(Kind kind, int number, String from, String to) {
                 "replace the last server of %1$s with %2$s; there is no way back to %1$s after"
                         + " this"),
         REBALANCE("even out the clients' gRPC connections"),
-        REPLACE("stop Nacos %1$s, fill a new home, and start %2$s"),
+        REPLACE("stop Nacos %1$s, convert a copy of its data, and start %2$s"),
         ROLL_BACK("roll back: put Nacos %1$s back on one node"),
         RETURN(
                 "roll back: start the old server on its home, with what %2$s has stored; persistent"

@@ -12,7 +12,7 @@ leftover_files() {
     printf 'PROGRAMS %s\n' "$dir"/{catamaran,java,tmp,trial,logs,journal*,listen,member.lock,.cache,*.pid}
     printf 'SECRETS %s\n' "$dir"/{settings.json,secret-seed,companion,restarted}
     echo "$process $dir/nacos1"
-    echo "BACKUPS $dir/backup"
+    printf 'BACKUPS %s\n' "$dir"/backup/{{home,database}-????????T??????Z.{tar,sql},undone.properties}{,.partial,.~*~}
     printf 'OLD_RELEASE %s\n' "$dir"/before-* "$home/data/catamaran-releases" \
         {"$home","$nacos2"}/data/{attempt-[0-9]*,protocol/raft/*/log-before-[0-9]*}
     for file in "$nacos2" "$dir"/nacos-[0-9]*/; do
@@ -76,6 +76,7 @@ remove_leftovers() {
             remove_tree "$path"
         fi
     done <<<"$listed"
+    as_user rmdir "$dir/backup" 2>/dev/null || true
     [ "$(as_user ls -A "$dir" 2>/dev/null)" != .catamaran-dir ] || remove_tree "$dir"
 }
 
@@ -83,4 +84,14 @@ remove_leftovers() {
 remove_tree() {
     as_user rm -rf --one-file-system "$1" 2>/dev/null || { [[ $1 = "$dir" || $1 = "$nacos2" ]] && as_root rmdir "$1"; } ||
         fail "$user cannot remove $1"
+}
+
+# way_back RELEASE: fails if a cleanup has removed what a single server needs to return from it.
+way_back() {
+    local needed=$dir/nacos1
+    ! is_in_place || needed=$dir/before-$1
+    as_user test -d "$needed" || { ! is_in_place && [ "$unit" != none ]; } || { is_in_place && has_stub; } ||
+        fail "$needed is not there, so there is no release to return to. Install the old one anew, and use catamaran migrate"
+    as_user test -d "$dir/catamaran" ||
+        fail "$dir has been cleaned up. Run catamaran upgrade check first, which copies the programs again; its finding no-way does not matter"
 }

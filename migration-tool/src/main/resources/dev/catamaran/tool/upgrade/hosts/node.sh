@@ -609,6 +609,7 @@ act() {
     discover) discover ;;
     boot) boot ;;
     leftovers) leftovers ;;
+    way-back) way_back "$1" ;;
     remove-leftovers) remove_leftovers "$@" ;;
     facts) facts "$@" ;;
     settings) settings "$@" ;;
@@ -684,7 +685,7 @@ act() {
 # The driver calls this after the last script, so that a text that is cut off does nothing.
 main() {
     case $1 in
-    discover | facts | ports | log-if-ended | boot | leftovers) ;;
+    discover | facts | ports | log-if-ended | boot | leftovers | way-back) ;;
     *) await_earlier_action ;;
     esac
     (

@@ -267,12 +267,15 @@ class NodeScriptTest {
         inPlace("stop-catamaran", "prepare-nacos2", "start-nacos2");
         assertStarts("old given", "member", "new cluster");
 
+        prepare(IN_PLACE + action("way-back 2"));
         cleanUp(IN_PLACE, Set.of(Cleanup.Kind.PROGRAMS, Cleanup.Kind.SECRETS));
         assertThat(root.resolve("upgrade").toFile().list())
                 .containsOnly(".catamaran-dir", "backup", "before-2");
         assertThat(bash(IN_PLACE + action("stop-nacos2")).error()).contains("has been cleaned up");
         cleanUp(IN_PLACE, Set.of(Cleanup.Kind.values()));
         assertThat(root.toFile().list()).doesNotContain("upgrade", "nacos-2");
+        assertThat(bash(IN_PLACE + action("way-back 2")).error())
+                .contains("no release to return to");
         prepare("env -u JAVA_HOME nacos/bin/startup.sh");
         assertStarts("old given", "member", "new cluster", "new cluster");
     }
@@ -347,13 +350,16 @@ class NodeScriptTest {
     void cleanupRemovesAStrayUnitAndNothingThatIsUsedOrForeign() throws Exception {
         prepare(
                 BARE_HOME.replace("jdk", "upgrade/java")
-                        + "touch upgrade/notes.txt; echo '# Written by catamaran upgrade.'"
-                        + " >$units/catamaran.service; systemctl enable catamaran");
+                        + "mkdir -p upgrade/backup; touch upgrade/notes.txt"
+                        + " upgrade/backup/{mine,database-20270101T000000Z}.sql; echo '# Written by"
+                        + " catamaran upgrade.' >$units/catamaran.service; systemctl enable"
+                        + " catamaran");
         assertStarts("old given");
         cleanUp("layout=separate; ", Set.of(Cleanup.Kind.values()));
         prepare("layout=separate; " + action("remove-leftovers $dir/java $dir/notes.txt"));
         assertThat(root.resolve("upgrade").toFile().list())
-                .containsOnly(".catamaran-dir", "java", "notes.txt");
+                .containsOnly(".catamaran-dir", "java", "notes.txt", "backup");
+        assertThat(root.resolve("upgrade/backup").toFile().list()).containsOnly("mine.sql");
         assertThat(root.resolve(UNITS + "a.wants").toFile().list()).containsOnly("nacos.service");
         assertThat(root.resolve(UNITS + "catamaran.service")).doesNotExist();
     }
