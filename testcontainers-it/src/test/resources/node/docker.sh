@@ -70,7 +70,7 @@ start_hosts() {
         --loose-mysql-native-password=ON --tls-version= --loose-mysqlx=OFF --skip-name-resolve
     "$here/nacos-database.sh" "$nacos1" | run "$mysql/bin/mysql" --no-defaults -uroot --socket=/run/mysql.sock
     for n in "${hosts[@]}"; do wait "$n"; done
-    printf '%s\n' "NACOS_SERVERS=$(echo $NODE_IP{1,2,3}:8848)" SPRING_DATASOURCE_PLATFORM=mysql \
+    printf '%s\n' "NACOS_SERVERS=$(echo "${NODE_IP}"{1,2,3}:8848)" SPRING_DATASOURCE_PLATFORM=mysql \
         MYSQL_SERVICE_{HOST=$NODE_IP,DB_NAME=nacos_devtest,USER=nacos,PASSWORD=nacos} >>"$dir/nacos.env"
     for n in 1 2; do
         on $n docker run -d "${options[@]}" --network host -e NACOS_SERVER_IP=$NODE_IP$n -v "$dir/logs/$n:/home/nacos/logs" "$old"
