@@ -2,9 +2,11 @@ package dev.catamaran.tool.companion;
 
 import static java.util.Map.entry;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.Setting.Fate;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +151,12 @@ final class CarriedSettings {
         for (String key : keys) {
             member.source(key).ifPresent(source -> fates.add(decide(key, source)));
         }
+        if (database.process()
+                .flatMap(read -> MemberVersion.parse(read.version()))
+                .filter(NacosReleases::isNacos3)
+                .isPresent()) {
+            Nacos3Settings.keepAccess(properties, member);
+        }
         Set<String> used = member.usedVariables(keys.toArray(String[]::new));
         new TreeMap<>(environment)
                 .forEach(
@@ -237,6 +245,9 @@ final class CarriedSettings {
         if (key.equals("management.server.port") && !direct) {
             return Optional.of(
                     "members serve metrics on the HTTP port; only Nacos 2.x gets this key");
+        }
+        if (key.equals("nacos.deployment.type") && !value.equals("merged")) {
+            return Optional.of("the next server runs with its console");
         }
         if (key.equals("nacos.functionMode")) {
             return Optional.of("the next servers serve both naming and configuration");

@@ -140,7 +140,9 @@ final class CompanionSettings {
         // the distribution's access log records tokens and is never pruned
         all.put("server.tomcat.accesslog.enabled", "false");
         // from 2.3 on, Nacos would refuse long metadata and data ids beyond ASCII, which 1.x takes
-        if (database.process().filter(read -> read.version().matches("2\\.[3-9]\\..*")).isEmpty()) {
+        if (database.process()
+                .filter(read -> read.version().matches("(2\\.[3-9]|3)\\..*"))
+                .isEmpty()) {
             all.putIfAbsent("nacos.core.param.check.enabled", "false");
         }
         // Nacos 2.0 turns the metrics route on inside its jar
@@ -165,7 +167,7 @@ final class CompanionSettings {
 
     private void copyContextPath() {
         String[] keys = {CONTEXT_PATH, "server.servlet.context-path", "server.contextPath"};
-        boolean setEmpty = member.keys().stream().anyMatch(List.of(keys)::contains);
+        boolean setEmpty = Stream.of(keys).anyMatch(key -> member.source(key).isPresent());
         String path = member.get(keys).orElse(setEmpty ? "" : "/nacos").replaceAll("^/+|/+$", "");
         settings.put(CONTEXT_PATH, "/" + path);
     }

@@ -32,7 +32,7 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
     private static final Pattern OF_SCRIPT =
             Pattern.compile(
                     "-server|-verbose:gc|-Xlog(gc)?:.*|--add-opens=.*|-XX:[+-]?(PrintGC|.*GCLogFile"
-                            + "|HeapDump|OmitStackTraceInFastThrow|UseLargePages).*");
+                        + "|IgnoreUnrecognizedVMOptions|HeapDump|OmitStackTraceInFastThrow|UseLargePages).*");
 
     /** Pure, given the names of the machine's locales. */
     static JvmSettings of(

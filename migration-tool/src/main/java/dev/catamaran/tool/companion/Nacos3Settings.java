@@ -79,4 +79,33 @@ public final class Nacos3Settings {
     public static Map<String, String> forTrial() {
         return Map.of("nacos.console.port", "0", "nacos.config.namespace.compatible.mode", "false");
     }
+
+    /**
+     * For a server that runs 3.x already: writes its defaults out, so that {@link #convert} opens
+     * nothing that was closed.
+     */
+    static void keepAccess(Map<String, String> own, NacosProperties server) {
+        for (String api : APIS) {
+            String login = AUTH + api + ".enabled";
+            if (server.get(login).isEmpty() || server.isOn(login)) {
+                own.put(login, "true");
+            } else {
+                own.put(
+                        login,
+                        server.isOn(NacosProperties.LOGINS)
+                                ? "false"
+                                : "${" + NacosProperties.LOGINS + "}");
+            }
+            String oldRoutes = "nacos.core.api.compatibility." + api + ".enabled";
+            own.put(oldRoutes, Boolean.toString(server.isOn(oldRoutes)));
+        }
+    }
+
+    /** The port at which Nacos 3.x serves its console, given a server's settings. */
+    public static int consolePort(NacosProperties settings) {
+        return settings.get("nacos.console.port", "NACOS_CONSOLE_PORT")
+                .filter(port -> port.matches("\\d{1,5}"))
+                .map(Integer::parseInt)
+                .orElse(8080);
+    }
 }

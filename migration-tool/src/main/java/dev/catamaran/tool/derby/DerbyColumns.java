@@ -1,5 +1,6 @@
 package dev.catamaran.tool.derby;
 
+import dev.catamaran.tool.schema.DefaultNamespaceSync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -10,7 +11,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Adds the columns that Nacos 2.5 needs in a Derby database, and does not add by itself. */
+/** Prepares a Derby database for Nacos 2.5 and later, as far as they do not do so by themselves. */
 public final class DerbyColumns {
     private static final List<String> WITH_KEY =
             List.of("CONFIG_INFO", "CONFIG_INFO_BETA", "HIS_CONFIG_INFO");
@@ -27,6 +28,10 @@ public final class DerbyColumns {
         try (Connection connection = DriverManager.getConnection(url, "nacos", "nacos");
                 Statement statement = connection.createStatement()) {
             for (String table : WITH_KEY) {
+                // a database that Nacos 2.5.1 or later has created has no beta table
+                if (size(connection, table, "DATA_ID").isEmpty()) {
+                    continue;
+                }
                 if (size(connection, table, "ENCRYPTED_DATA_KEY").isEmpty()) {
                     statement.execute(
                             "ALTER TABLE " + table + " ADD encrypted_data_key LONG VARCHAR");
@@ -37,6 +42,7 @@ public final class DerbyColumns {
                                     .formatted(table, ADDRESS_CHARS));
                 }
             }
+            DefaultNamespaceSync.syncDerby(statement);
         } catch (SQLException e) {
             throw failure(folder, e);
         }

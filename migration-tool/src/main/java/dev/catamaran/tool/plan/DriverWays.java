@@ -39,8 +39,13 @@ final class DriverWays {
                 hops.add(toCatamaran(s, run.to()));
                 hops.add(toNacos(s, run.to()));
             } else {
-                String file = hops.isEmpty() ? "upgrade.yaml" : "upgrade-" + run.to() + ".yaml";
-                hops.add(replace(s.at(run.from()), run.to(), file));
+                hops.add(
+                        replace(
+                                s.at(run.from()),
+                                run.to(),
+                                hops.isEmpty()
+                                        ? commands(s, run.to(), "")
+                                        : List.of(upgrade(s) + "      # goes on by itself")));
             }
         }
         return new Way(kind, hops, stops, risks(s, method), true);
@@ -77,28 +82,31 @@ final class DriverWays {
         return risks;
     }
 
-    private static List<String> commands(MemberVersion to, String file, String options) {
-        String upgrade =
-                "catamaran upgrade "
-                        + file
-                        + UpgradePolicy.untested(to)
-                                .map(untested -> " --accept " + untested.id())
-                                .orElse("");
-        return List.of(
-                "catamaran upgrade init --member NODE:8848 --ssh USER --nacos2 nacos-server-%s.tar.gz --out %s"
-                                .formatted(to, file)
-                        + "      # for containers, see --compose and --statefulset",
-                upgrade + " --dry-run",
-                upgrade + options);
+    private static String upgrade(Situation s) {
+        return "catamaran upgrade upgrade.yaml"
+                + UpgradePolicy.untested(s.to())
+                        .map(untested -> " --accept " + untested.id())
+                        .orElse("");
     }
 
-    private static Hop replace(Situation s, MemberVersion to, String file) {
+    private static List<String> commands(Situation s, MemberVersion first, String options) {
+        return List.of(
+                "catamaran upgrade init --member NODE:8848 --ssh USER --to nacos-server-%s.tar.gz%s --out upgrade.yaml"
+                                .formatted(
+                                        first,
+                                        first.equals(s.to())
+                                                ? ""
+                                                : " --then nacos-server-" + s.to() + ".tar.gz")
+                        + "      # for containers, see --compose and --statefulset",
+                upgrade(s) + " --dry-run",
+                upgrade(s) + options);
+    }
+
+    private static Hop replace(Situation s, MemberVersion to, List<String> commands) {
         String why =
                 s.standalone()
                         ? "the driver extends the database and converts a copy of the data;"
-                                + " catamaran upgrade rollback "
-                                + file
-                                + " returns to the old server"
+                              + " catamaran upgrade rollback upgrade.yaml returns to the old server"
                         : "the driver extends the database, carries the settings over and restarts"
                                 + " each server once";
         List<String> checks = new ArrayList<>();
@@ -119,7 +127,7 @@ final class DriverWays {
                 to,
                 why,
                 checks,
-                commands(to, file, ""),
+                commands,
                 (long) s.nodes() * (RestartTimes.replaceSeconds(s.from(), to) + SETTLE_SECONDS),
                 !s.standalone());
     }
@@ -132,7 +140,7 @@ final class DriverWays {
                 "members keep both stores equal and switch at a fence, so no 2.0 or 2.1 is needed;"
                         + " catamaran upgrade rollback upgrade.yaml returns to 1.x",
                 Changes.besidesTheDatabase(s, to),
-                commands(to, "upgrade.yaml", " --until soak"),
+                commands(s, to, " --until soak"),
                 (long) s.nodes()
                                 * (RestartTimes.replaceSeconds(s.from(), s.from()) + SETTLE_SECONDS)
                         + SOAK_SECONDS,

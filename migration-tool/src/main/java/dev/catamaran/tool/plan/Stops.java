@@ -80,6 +80,7 @@ final class Stops {
         for (MemberVersion version : List.of(s.from(), s.to())) {
             UpgradePolicy.unlisted(version).map(Stops::of).ifPresent(stops::add);
         }
+        UpgradePolicy.losesConfigs(s.from(), s.to()).map(Stops::of).ifPresent(stops::add);
         if (s.from().compareTo(s.to()) == 0 && s.from().text().equals(s.to().text())) {
             stops.add(
                     new Stop(

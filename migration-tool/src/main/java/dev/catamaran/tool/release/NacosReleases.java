@@ -19,14 +19,14 @@ public final class NacosReleases {
                             1.4.0 1.4.1 1.4.2 1.4.3 1.4.4 1.4.5 1.4.6 1.4.7 1.4.8
                             2.0.0 2.0.1 2.0.2 2.0.3 2.0.4 2.1.0 2.1.1 2.1.2 2.2.0 2.2.1 2.2.2 2.2.3
                             2.3.0 2.3.1 2.3.2 2.4.0 2.4.1 2.4.2 2.4.3 2.5.0 2.5.1
-                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.2.0
+                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.2.0 3.3.0
                             """
                                     .split("\\s+"))
                     .map(NacosReleases::version)
                     .toList();
 
     /** The minor releases of {@link #ALL}, for messages. */
-    static final String LISTED = "1.0 to 1.4, 2.0 to 2.5 and 3.0 to 3.2";
+    static final String LISTED = "1.0 to 1.4, 2.0 to 2.5 and 3.0 to 3.3";
 
     /** The RocksDB of a release's raft logs, oldest first. */
     public enum RocksDb {
@@ -169,6 +169,23 @@ public final class NacosReleases {
     /** Whether it serves 1.x clients without an adapter. */
     public static boolean servesHttpClients(MemberVersion release) {
         return !since(release, "3.2.0");
+    }
+
+    /**
+     * Whether servers of the later release, once all run it, turn those of the earlier one away.
+     */
+    public static boolean locksOutEarlierServers(MemberVersion from, MemberVersion to) {
+        return renamesDefaultNamespace(from, to) || (!since(from, "3.2.4") && since(to, "3.2.4"));
+    }
+
+    /** Whether it skips stored HTTP health checks whose target it does not allow. */
+    public static boolean validatesHealthChecks(MemberVersion release) {
+        return between(release, "2.5.4", "3.0.0");
+    }
+
+    /** Whether it may need tables or columns that only its own schema file tells. */
+    public static boolean hasUnknownSchema(MemberVersion release) {
+        return since(release, "3.1.0") || !ALL.contains(release);
     }
 
     /** The value for {@code schema --to}. Nacos 3.0 needs no table that 2.5 lacks. */

@@ -20,7 +20,7 @@ public final class UpgradePolicy {
 
     public static final MemberVersion PREFERRED_2X = version("2.5.1");
 
-    /** The only release of 3.x that a roll has run to; see docs/compatibility.md. */
+    /** The first release of 3.x that the driver has run to; see docs/compatibility.md. */
     public static final MemberVersion TESTED_3X = version("3.0.3");
 
     /** Refuses every cluster on Derby. */
@@ -55,7 +55,7 @@ public final class UpgradePolicy {
      */
     public record Obstacle(String id, String reason, String remedy) {}
 
-    /** One run of the driver, with its own upgrade file. */
+    /** One job of the driver. */
     public record Run(Method method, MemberVersion from, MemberVersion to) {}
 
     private UpgradePolicy() {}
@@ -69,9 +69,11 @@ public final class UpgradePolicy {
                 : List.of(new Run(method, from, to));
     }
 
-    /** Of 2.x, only 2.5 has run in one cluster with 3.x. */
+    /**
+     * Servers from 2.2.3 on have run in one cluster with 3.0. Beside 3.2, only 2.5 is expected to.
+     */
     public static boolean needsLast2xFirst(MemberVersion from, MemberVersion to) {
-        return !since(from, "2.5.0") && isNacos3(to);
+        return isNacos3(to) && !since(from, since(to, "3.2.0") ? "2.5.0" : "2.2.3");
     }
 
     /** Why one run cannot go between its releases; empty if it can. */
@@ -101,8 +103,7 @@ public final class UpgradePolicy {
 
     /** Why servers of this release cannot be replaced, whatever the target. */
     public static Optional<Obstacle> sourceObstacle(Method method, MemberVersion from) {
-        String otherWays =
-                "fill a new cluster, or replace the servers by hand; catamaran plan has the steps";
+
         return switch (method) {
             case STAGED ->
                     between(from, "1.3.0", "1.4.0") || between(from, "1.4.1", "1.5.0")
@@ -112,20 +113,20 @@ public final class UpgradePolicy {
                                     "a staged upgrade begins at 1.3, or at 1.4.1 to 1.4.8",
                                     firstByHand(from, "1.4.8"));
             case ROLLING ->
-                    between(from, "2.0.2", "3.0.0")
+                    since(from, "2.0.2")
                             ? Optional.empty()
                             : refuse(
                                     "rolling-source",
-                                    "a roll begins at 2.0.2 to 2.5, not at " + from,
-                                    isNacos3(from) ? otherWays : firstByHand(from, "2.0.4"));
+                                    "a roll begins at 2.0.2 or later, not at " + from,
+                                    firstByHand(from, "2.0.4"));
             case SINGLE ->
-                    between(from, "1.3.0", "2.5.0")
+                    since(from, "1.3.0")
                             ? Optional.empty()
                             : refuse(
                                     "single-source",
-                                    "the upgrade of a single server begins at 1.3 to 2.4, not at "
+                                    "the upgrade of a single server begins at 1.3 or later, not at "
                                             + from,
-                                    from.below2() ? firstByHand(from, "1.4.8") : otherWays);
+                                    firstByHand(from, "1.4.8"));
         };
     }
 
@@ -133,21 +134,31 @@ public final class UpgradePolicy {
         return "go to %s by hand first: catamaran plan --from %s --to %s".formatted(to, from, to);
     }
 
+    /** Refuses a target that would not find the configs of the default namespace. */
+    public static Optional<Obstacle> losesConfigs(MemberVersion from, MemberVersion to) {
+        return NacosReleases.renamesDefaultNamespace(from, to)
+                        && !NacosReleases.migratesDefaultNamespace(to)
+                ? refuse(
+                        "default-namespace-lost",
+                        "Nacos %s does not migrate the configs of the default namespace, which would vanish"
+                                .formatted(to),
+                        "go to %s first; a second upgrade can go on from there"
+                                .formatted(TESTED_3X))
+                : Optional.empty();
+    }
+
     private static Optional<Obstacle> targetObstacle(Run run) {
         MemberVersion to = run.to();
-        boolean fromLast2x = isLast2x(run.from());
-        String remedy = "name %s as the target".formatted(fromLast2x ? TESTED_3X : PREFERRED_2X);
-        if (isNacos3(to) && !NacosReleases.migratesDefaultNamespace(to)) {
-            return refuse(
-                    "default-namespace-lost",
-                    "Nacos %s does not migrate the configs of the default namespace, which would vanish"
-                            .formatted(to),
-                    remedy);
+        Optional<Obstacle> closed = losesConfigs(run.from(), to).or(() -> unlisted(to));
+        if (closed.isPresent()) {
+            return closed;
         }
-        if (!NacosReleases.isListed(to)) {
-            return unlisted(to);
-        }
-        String onwards = isNacos3(to) ? "; a second upgrade can go on to " + to : "";
+        String remedy =
+                "name %s as the target".formatted(PREFERRED_2X)
+                        + (isNacos3(to)
+                                ? ", and %s after it: give catamaran upgrade init both --to and --then"
+                                        .formatted(to)
+                                : "");
         return switch (run.method()) {
             case STAGED ->
                     canFollowMember(to)
@@ -155,21 +166,21 @@ public final class UpgradePolicy {
                             : refuse(
                                     "staged-target",
                                     "a staged upgrade ends at " + STAGED_TARGETS,
-                                    remedy + onwards);
+                                    remedy);
             case ROLLING ->
-                    fromLast2x || isLast2x(to)
+                    since(to, "2.5.0") && !needsLast2xFirst(run.from(), to)
                             ? Optional.empty()
                             : refuse(
                                     "rolling-target",
-                                    "a roll from %s ends at 2.5, not at %s"
-                                            .formatted(run.from(), to),
-                                    remedy + onwards);
+                                    "a roll cannot go from %s to %s".formatted(run.from(), to),
+                                    remedy);
             case SINGLE ->
-                    isLast2x(to)
+                    since(to, "2.5.0")
                             ? Optional.empty()
                             : refuse(
                                     "single-target",
-                                    "the upgrade of a single server ends at 2.5, not at " + to,
+                                    "the upgrade of a single server ends at 2.5 or later, not at "
+                                            + to,
                                     remedy);
         };
     }
@@ -191,19 +202,14 @@ public final class UpgradePolicy {
 
     /** The obstacle that {@code --accept untested-target} removes. */
     public static Optional<Obstacle> untested(MemberVersion target) {
-        return !isNacos3(target) || target.equals(TESTED_3X)
+        return !isNacos3(target) || between(target, TESTED_3X.text(), "3.2.0")
                 ? Optional.empty()
                 : refuse(
                         UNTESTED_TARGET,
-                        "of Nacos 3.x, the driver has only run to %s, and the target is %s"
+                        "of Nacos 3.x, the driver has only run to %s and 3.1, and the target is %s"
                                 .formatted(TESTED_3X, target),
-                        "take that release. Or read the target's upgrade notes, add the tables that"
-                                + " it needs, and give --accept "
+                        "take one of those. Or read the target's upgrade notes, and give --accept "
                                 + UNTESTED_TARGET);
-    }
-
-    private static boolean isLast2x(MemberVersion release) {
-        return between(release, "2.5.0", "2.6.0");
     }
 
     private static Optional<Obstacle> refuse(String id, String reason, String remedy) {

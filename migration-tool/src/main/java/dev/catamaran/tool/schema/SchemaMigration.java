@@ -155,6 +155,24 @@ public final class SchemaMigration implements AutoCloseable {
         }
     }
 
+    /** Adds a table or column unless it is there, reads it back, and returns the change. */
+    public Optional<Change> add(SchemaAddition addition) throws SchemaException {
+        try (Statement statement = connection.createStatement()) {
+            Optional<Change> change = addition.changeFor(SchemaReader.read(connection));
+            if (change.isPresent()) {
+                SqlErrors.retryingLockWaits(() -> statement.execute(addition.ddl()));
+                if (addition.changeFor(SchemaReader.read(connection)).isPresent()) {
+                    throw new SQLException(change.get().name() + " had no effect");
+                }
+            }
+            return change;
+        } catch (SQLException e) {
+            throw SqlErrors.isLockTimeout(e)
+                    ? SqlErrors.lockTimeout(database, addition.table())
+                    : database.failure(e);
+        }
+    }
+
     private void migrate(SchemaPlan plan, Listener listener) throws SQLException {
         boolean hasHistory = SchemaReader.read(connection).tables().containsKey(HISTORY_TABLE);
         int last = hasHistory ? repairHistory() : 0;

@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.RunPlan;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
@@ -65,6 +66,9 @@ public final class Admission {
                                 + " rollback, or add --take-over to upgrade from here");
             }
             refuseAnotherInstallation(resumed.get());
+            new RunPlan(observer.file(), resumed.get().remaining())
+                    .lines(observer.state(), resumed.get().target())
+                    .forEach(observer.log());
             return resumed.get();
         }
         CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
@@ -82,6 +86,9 @@ public final class Admission {
                         ? Planner.upgrade(cluster, observer.file())
                         : SwapPlanner.upgrade(
                                 cluster, way, result, way == Way.ROLLING && writesTwice());
+        new RunPlan(observer.file(), steps)
+                .lines(cluster, result.releases().stream().reduce("", (earlier, last) -> last))
+                .forEach(observer.log());
         String exposures =
                 result.notes().stream()
                         .filter(note -> note.contains(SecurityNotes.PREFIX))

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The servers as the driver reaches them. No call waits for a server: the driver repeats them. */
 public interface ClusterClient {
@@ -21,6 +24,23 @@ public interface ClusterClient {
     NodeState node(String address);
 
     Inventory inventory(String address) throws IOException;
+
+    /** Reads several nodes, at the same moment if it can. */
+    default SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
+        SortedMap<String, Inventory> reading = new TreeMap<>();
+        for (String address : addresses) {
+            reading.put(address, inventory(address));
+        }
+        return reading;
+    }
+
+    /** The same for these services alone. */
+    default SortedMap<String, Inventory> inventories(
+            List<String> addresses, Set<ServiceKey> services) throws IOException {
+        SortedMap<String, Inventory> reading = inventories(addresses);
+        reading.replaceAll((address, all) -> all.only(services::contains));
+        return reading;
+    }
 
     /** Why the companion at this address does not serve; empty if it does. */
     Optional<String> companionProblem(String address);

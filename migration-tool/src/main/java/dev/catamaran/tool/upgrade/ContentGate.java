@@ -154,16 +154,10 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
         ConfigKey config = key.config().orElseThrow();
         // 2.x and 3.x file this namespace's history under different ids, and each shows only its
         // own
-        boolean splitHistory = step.crossesTo3x() && Content.isInMergedNamespace(config);
-        if (splitHistory && !missing && step.kind() == Step.Kind.LAST_ROLL) {
-            observer.log()
-                    .accept(
-                            "  warning: "
-                                    + key
-                                    + " has changed, and no server of 2.x is left to confirm a"
-                                    + " publish");
-            return true;
-        }
+        boolean splitHistory =
+                (step.crossesTo3x() || (step.kind() == Step.Kind.RETURN && mergesPublic()))
+                        && Content.isInMergedNamespace(config);
+
         boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
         for (String server : splitHistory ? observer.file().addresses() : List.of(node)) {
             if (client().history(server, config).stream()
@@ -173,6 +167,18 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                                             && (change.deletesConfig() || !needsDelete))) {
                 return true;
             }
+        }
+        if (splitHistory
+                && !missing
+                && Set.of(Step.Kind.LAST_ROLL, Step.Kind.REPLACE, Step.Kind.RETURN)
+                        .contains(step.kind())) {
+            observer.log()
+                    .accept(
+                            "  warning: "
+                                    + key
+                                    + " has changed, and no server of the other release is left to"
+                                    + " confirm a publish");
+            return true;
         }
         return false;
     }

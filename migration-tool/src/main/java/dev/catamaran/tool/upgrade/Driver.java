@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
@@ -240,6 +241,9 @@ public final class Driver {
                                     .formatted(i + 1, steps.size(), step.name(), step.title()));
             canaries.requireNoOtherDriver();
             watcher.watch(undoesHarm(), step.disturbsWrites());
+            if (step.onlyPrepares() && !step.disturbsWrites()) {
+                watcher.readRarely();
+            }
             if (step.needsConsent()
                     && job.mark(BEGAN).isEmpty()
                     && !options.confirms().test(step)) {
@@ -259,6 +263,12 @@ public final class Driver {
                     job.progress().rollback() && i == steps.size() - 1
                             ? file.addresses()
                             : job.mark(JobProgress.NODE).stream().toList());
+            if (i == steps.size() - 1 && job.progress().rollback() && file.way() != Way.SINGLE) {
+                // a killed run may have fenced a server that it never stopped
+                for (String node : file.addresses()) {
+                    sequence.fence().open(node);
+                }
+            }
             if (i == steps.size() - 1 && !job.progress().restarts()) {
                 job.once(CommandName.HAND_BACK, file.addresses().get(0));
             }
@@ -305,9 +315,7 @@ public final class Driver {
                 String first = file.addresses().get(0);
                 job.store().saveExport(observer.inventory(first).records(), first);
                 // Derby stays untouched in the old home
-                if (step.isStaged()
-                        || job.progress().steps().stream()
-                                .anyMatch(one -> one.kind() == Step.Kind.SCHEMA)) {
+                if (step.isStaged() || job.usesMysql()) {
                     job.once(CommandName.BACKUP_DATABASE, first);
                 }
             }
@@ -321,9 +329,7 @@ public final class Driver {
             }
             case PROVE -> {
                 begin(step);
-                for (String node : file.addresses()) {
-                    job.once(CommandName.PROVE_NACOS2, node);
-                }
+                job.onceAtEveryNode(CommandName.PROVE_NACOS2);
             }
             case CATAMARAN, NACOS2, NACOS1 ->
                     Replacement.of(observer, job, gate, watcher, sequence, step).run();
@@ -379,12 +385,14 @@ public final class Driver {
                 return "the members are in LEGACY";
             }
         }
-        return gate.pass(step, allowedMissing);
+        return step.onlyPrepares() ? gate.passLight(step) : gate.pass(step, allowedMissing);
     }
 
     private void begin(Step step) throws IOException, StepFailedException, InterruptedException {
         gate.awaitReady(step);
-        gate.takeBaseline();
+        if (!step.onlyPrepares()) {
+            gate.takeBaseline();
+        }
     }
 
     private void preflight(Step step)
@@ -393,8 +401,8 @@ public final class Driver {
                 .flatMap(String::lines)
                 .forEach(note -> watcher.record(Event.Kind.EXPOSURE, note));
         // a restart needs nothing installed on the nodes
-        for (String node : job.progress().restarts() ? List.<String>of() : file.addresses()) {
-            job.once(CommandName.CHECK_NODE, node);
+        if (!job.progress().restarts()) {
+            job.onceAtEveryNode(CommandName.CHECK_NODE);
         }
         begin(step);
         canaries.lock();

@@ -17,15 +17,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The checks before and after a step.
  *
  * @param accepted the probes of the fingerprint whose outcome may change
  */
-record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> accepted) {
-
+record Gate(
+        Observer observer,
+        RunningJob job,
+        Canaries canaries,
+        Set<String> accepted,
+        AtomicReference<Optional<Gate.Passed>> passed) {
     private static final String BASELINE = "baseline";
+
+    /** For this long, the reading that passed a gate serves as the next step's baseline. */
+    private static final long REUSE_MS = 10_000;
+
+    record Passed(Baseline baseline, long atMs) {}
+
+    Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> accepted) {
+        this(observer, job, canaries, accepted, new AtomicReference<>(Optional.empty()));
+    }
 
     /** Why the cluster is not ready for this step, or after it. */
     List<String> unready(Step step, ClusterState cluster) {
@@ -138,6 +152,13 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
     }
 
     void renewBaseline() throws IOException, StepFailedException, InterruptedException {
+        Optional<Passed> recent =
+                passed.getAndSet(Optional.empty())
+                        .filter(one -> observer.ticker().nowMs() - one.atMs() <= REUSE_MS);
+        if (recent.isPresent()) {
+            keep(recent.get().baseline());
+            return;
+        }
         List<Baseline> read = new ArrayList<>();
         observer.await(
                 "every node's instances",
@@ -170,6 +191,39 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
         job.setMark(BASELINE, "taken");
     }
 
+    /**
+     * The gate of a step that only prepares. It compares the nodes only if the next step changes a
+     * server.
+     */
+    String passLight(Step step) throws IOException, StepFailedException, InterruptedException {
+        awaitReady(step);
+        boolean isLast = job.progress().remaining().stream().skip(1).noneMatch(Step::onlyPrepares);
+        if (isLast || step.kind() == Step.Kind.PREFLIGHT || step.endangersContent()) {
+            canaries.check();
+        }
+        if (isLast || step.endangersContent()) {
+            requireFingerprint(observer.ticker().nowMs());
+        }
+        String content =
+                new ContentGate(observer, job, step, accepted.contains(Content.CHANGED)).pass();
+        if (!isLast) {
+            return "every node is ready" + content;
+        }
+        awaitAgreement(
+                "every node to hold the same records",
+                observer.agreement(
+                        Baseline.EMPTY,
+                        reading -> {
+                            passed.set(
+                                    Optional.of(
+                                            new Passed(
+                                                    Baseline.of(reading.values()),
+                                                    observer.ticker().nowMs())));
+                            return List.of();
+                        }));
+        return "every node is ready and holds the same records" + content;
+    }
+
     /** Waits until the cluster passes the gate, and returns what was seen. */
     String pass(Step step, AllowedMissing allowed)
             throws IOException, StepFailedException, InterruptedException {
@@ -194,6 +248,7 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
                     ? failed
                     : new StepFailedException.UndoWouldNotHelp(String.valueOf(failed.getMessage()));
         }
+        passed.set(Optional.of(new Passed(Baseline.of(last), observer.ticker().nowMs())));
         return summary(before, before.missingFrom(last))
                 + (step.endangersEdits() ? requireEdits(before.edits(), last) : "")
                 + new ContentGate(observer, job, step, accepted.contains(Content.CHANGED)).pass();
@@ -289,17 +344,15 @@ record Gate(Observer observer, RunningJob job, Canaries canaries, Set<String> ac
     }
 
     private static String summary(Baseline before, Baseline missing) {
-        String summary =
-                "%d of %d persistent and %d of %d ephemeral instances are still there"
-                        .formatted(
-                                before.persistent().size() - missing.persistent().size(),
-                                before.persistent().size(),
-                                before.ephemeral().size() - missing.ephemeral().size(),
-                                before.ephemeral().size());
-        return missing.persistent().isEmpty()
-                ? summary
-                : summary
-                        + "; persistent ones that are gone: "
-                        + Baseline.some(missing.persistent());
+        return "%d persistent and %d ephemeral instances were compared"
+                        .formatted(before.persistent().size(), before.ephemeral().size())
+                + (missing.ephemeral().isEmpty()
+                        ? ""
+                        : " (%d ephemeral left meanwhile, within the allowance)"
+                                .formatted(missing.ephemeral().size()))
+                + (missing.persistent().isEmpty()
+                        ? ""
+                        : "; persistent ones that are gone: "
+                                + Baseline.some(missing.persistent()));
     }
 }

@@ -43,4 +43,7 @@ public interface JobStore {
 
     /** The last one saved; none before the first gate, and in jobs of earlier releases. */
     Optional<Content> content() throws IOException;
+
+    /** Adds a line to the log of raw errors. A failure to do so stops nothing. */
+    void log(String line);
 }

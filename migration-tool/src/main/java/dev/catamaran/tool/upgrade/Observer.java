@@ -1,19 +1,15 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Inventory;
-import dev.catamaran.tool.upgrade.watch.Liveness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,6 +26,9 @@ public record Observer(
 
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final long LOG_INTERVAL_MS = 15_000;
+
+    /** A server starts within this time, so a shorter wait is no sign of trouble. */
+    private static final long USUAL_WAIT_MS = 90_000;
 
     /** A condition that is waited for. */
     public interface Check {
@@ -122,13 +121,13 @@ public record Observer(
             }
             if (now - logged >= LOG_INTERVAL_MS) {
                 logged = now;
+                long seconds = (now - began) / 1000;
                 log.accept(
-                        "  waiting for %s (%d of %d s): %s"
-                                .formatted(
-                                        what,
-                                        (now - began) / 1000,
-                                        limit.toSeconds(),
-                                        problems.get(0)));
+                        now - began < USUAL_WAIT_MS
+                                ? "  waiting for %s (%d s)".formatted(what, seconds)
+                                : "  still waiting for %s (%d s; the limit is %d s): %s"
+                                        .formatted(
+                                                what, seconds, limit.toSeconds(), problems.get(0)));
             }
             ticker.pause(POLL);
         }
@@ -140,13 +139,8 @@ public record Observer(
                 "the records of " + address, file.times().gate(), () -> cluster.inventory(address));
     }
 
-    /** Reads what each of these nodes shows. */
     SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
-        SortedMap<String, Inventory> reading = new TreeMap<>();
-        for (String address : addresses) {
-            reading.put(address, cluster.inventory(address));
-        }
-        return reading;
+        return cluster.inventories(addresses);
     }
 
     /**
@@ -163,34 +157,7 @@ public record Observer(
             List<String> nodes,
             Baseline before,
             Function<Map<String, Inventory>, List<String>> further) {
-        List<Agreement> state = new ArrayList<>(List.of(Agreement.UNREAD));
-        return () -> {
-            SortedMap<String, Inventory> reading = inventories(nodes);
-            state.set(0, state.get(0).after(reading, liveButDisputed(before, reading)));
-            List<String> problems = new ArrayList<>(state.get(0).problems());
-            problems.addAll(further.apply(reading));
-            return problems;
-        };
-    }
-
-    /**
-     * The instances of a baseline that only some nodes list, unless their owners have ended them.
-     */
-    private Set<String> liveButDisputed(Baseline before, Map<String, Inventory> reading)
-            throws IOException {
-        Map<String, Set<String>> lists = new TreeMap<>();
-        reading.forEach((node, inventory) -> lists.put(node, inventory.ephemeral()));
-        Set<String> disputed = new TreeSet<>(before.ephemeral());
-        disputed.removeIf(
-                instance ->
-                        lists.values().stream()
-                                        .map(list -> list.contains(instance))
-                                        .distinct()
-                                        .count()
-                                == 1);
-        Map<String, Liveness> known = cluster.liveness(disputed, lists);
-        disputed.removeIf(instance -> !known.getOrDefault(instance, Liveness.ASSUMED).inService());
-        return disputed;
+        return new AgreementCheck(this, nodes, before, further);
     }
 
     /** A call to the servers that may fail for a moment. */

@@ -65,4 +65,14 @@ public interface PlatformInspector {
 
     /** Fails if a single server cannot return from this release, as after a cleanup. */
     default void requireWayBack(String release) throws IOException, InterruptedException {}
+
+    /** Whether commands for different nodes share neither ports nor memory, and may run at once. */
+    default boolean hasSeparateMachines() {
+        return false;
+    }
+
+    /** The release in an archive or image. On Kubernetes, a check must have passed. */
+    default String releaseIn(String artifact) throws IOException, InterruptedException {
+        throw new IOException("this platform has no archives or images");
+    }
 }

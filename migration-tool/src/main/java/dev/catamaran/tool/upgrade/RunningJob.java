@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Content;
@@ -9,8 +10,11 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -46,14 +50,17 @@ final class RunningJob {
 
     /** Nacos has no list of betas, so without the database's each config takes one call. */
     Predicate<ConfigKey> betaCandidates() throws InterruptedException {
-        boolean onMysql =
-                progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.SCHEMA);
+
         try {
             return Content.betaCandidates(
-                    onMysql ? platform.inspector().databaseDigests() : Set.of());
+                    usesMysql() ? platform.inspector().databaseDigests() : Set.of());
         } catch (IOException unreadable) {
             return config -> true;
         }
+    }
+
+    boolean usesMysql() {
+        return progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.SCHEMA);
     }
 
     JobStore store() {
@@ -147,6 +154,44 @@ final class RunningJob {
             begin(name, address);
             run(name, address);
             setMark(key(name, address), DONE);
+        }
+    }
+
+    /** The same at every node, side by side where each has a machine of its own. */
+    void onceAtEveryNode(CommandName name)
+            throws IOException, StepFailedException, InterruptedException {
+        List<String> left =
+                observer.file().addresses().stream()
+                        .filter(node -> observer.file().has(name) && !hasRun(name, node))
+                        .toList();
+        if (left.size() < 2 || !platform.inspector().hasSeparateMachines()) {
+            for (String node : left) {
+                once(name, node);
+            }
+            return;
+        }
+        for (String node : left) {
+            begin(name, node);
+        }
+        Map<String, StepFailedException> failures = new ConcurrentHashMap<>();
+        Parallel.map(
+                left,
+                left.size(),
+                node -> {
+                    try {
+                        run(name, node);
+                    } catch (StepFailedException e) {
+                        failures.put(node, e);
+                    }
+                    return node;
+                });
+        for (String node : left) {
+            if (!failures.containsKey(node)) {
+                setMark(key(name, node), DONE);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new TreeMap<>(failures).values().iterator().next();
         }
     }
 

@@ -72,7 +72,7 @@ record Swap(
 
     /** Takes the step, and returns what its summary should add. */
     String run() throws IOException, StepFailedException, InterruptedException {
-        if (step.crossesTo3x()) {
+        if (step.crossesTo3x() && !isSingle()) {
             watcher.reloadConfigsOf2x();
         }
         if (job.mark(JobProgress.NODE).isEmpty() && !chooseNode()) {
@@ -202,7 +202,7 @@ record Swap(
         }
 
         job.once(CommandName.BACKUP_RUNNING, node);
-        if (step.number() == 1 && step.crossesTo3x()) {
+        if (step.number() <= 1 && step.crossesTo3x() && job.usesMysql()) {
             // an undone Nacos 3 has left copies of configs, which have fallen behind since
             job.once(CommandName.SCHEMA, node);
         }

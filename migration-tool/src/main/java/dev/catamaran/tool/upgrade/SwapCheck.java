@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.tool.migrate.Holdable;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The part of {@link UpgradeCheck} that only the rolling and the single way need.
@@ -94,8 +96,31 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                 && cluster.running(Software.NACOS_3).isEmpty()) {
             namespaces().ifPresent(findings::add);
             notes.add(
-                    "The console moves to port 8080, and the default namespace is stored twice, as"
-                            + " '' and as public.");
+                    "The console moves to its own port, 8080 unless nacos.console.port is set."
+                            + " Allow that in your firewall.");
+            notes.add(
+                    "Nacos 3.x copies the configs of the default namespace to the ID public. Their"
+                        + " earlier history and their tags stay in the database, but its console"
+                        + " does not show them.");
+        }
+        if (NacosReleases.validatesHealthChecks(NacosReleases.version(target))) {
+            Set<String> probed =
+                    inventory.records().entries().values().stream()
+                            .filter(
+                                    entry ->
+                                            entry.clusters().values().stream()
+                                                    .anyMatch(
+                                                            one ->
+                                                                    one.checker()
+                                                                            instanceof
+                                                                            HealthChecker.Http))
+                            .map(entry -> entry.key().text())
+                            .collect(Collectors.toSet());
+            if (!probed.isEmpty()) {
+                notes.add(
+                        "Nacos %s skips HTTP health checks whose target it does not allow, and the health then never changes. Read its release notes for %s."
+                                .formatted(target, Baseline.some(probed)));
+            }
         }
         return new CheckResult(findings, notes);
     }

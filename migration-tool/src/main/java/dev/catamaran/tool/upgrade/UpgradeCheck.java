@@ -9,12 +9,15 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -51,16 +54,13 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                                         + " catamaran doctor reports")));
         ClusterState cluster = states.get(0);
         boolean healthy = findings.isEmpty();
-        Optional<Inventory> inventory = Optional.empty();
-        try {
-            inventory =
-                    Optional.of(observer.cluster().inventory(observer.file().addresses().get(0)));
-        } catch (IOException e) {
-            // it may be a passing failure, which the repeated readings below tell
-        }
+        Map<String, Inventory> reading = new HashMap<>();
+        List<String> differences = healthy ? differences(limit, reading) : List.of();
+        Optional<Inventory> inventory =
+                Optional.ofNullable(reading.get(observer.file().addresses().get(0)));
         if (healthy) {
             boolean readable = inventory.isPresent();
-            differences(limit).stream()
+            differences.stream()
                     .findFirst()
                     .ifPresent(
                             problem ->
@@ -119,6 +119,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (healthy) {
             result = result.and(clients());
         }
+        result = result.and(secondJob(result, accepted));
         return staged
                 ? result
                 : result.and(
@@ -130,9 +131,15 @@ public record UpgradeCheck(Observer observer, Platform platform) {
      * A server of 2.x can show old weights from its last start on, although it stores the right
      * ones.
      */
-    private List<String> differences(Duration limit)
+    private List<String> differences(Duration limit, Map<String, Inventory> last)
             throws StepFailedException, InterruptedException {
-        Observer.Check agreement = observer.agreement(Baseline.EMPTY, reading -> List.of());
+        Observer.Check agreement =
+                observer.agreement(
+                        Baseline.EMPTY,
+                        reading -> {
+                            last.putAll(reading);
+                            return List.of();
+                        });
         List<String> found = observer.poll("equal records", limit, agreement);
         if (found.isEmpty() || observer.file().way() != Way.ROLLING) {
             return found;
@@ -182,5 +189,36 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                         ("The parameter check of Nacos 2.3 would refuse %d instances (%s), so it"
                                         + " stays off: nacos.core.param.check.enabled=false.")
                                 .formatted(over.size(), Baseline.some(over)));
+    }
+
+    private CheckResult secondJob(CheckResult first, Set<String> accepted)
+            throws InterruptedException {
+        Optional<String> then = observer.file().then();
+        if (then.isEmpty() || !first.findings().isEmpty()) {
+            return CheckResult.NOTHING;
+        }
+        try {
+            String target = platform.inspector().releaseIn(then.get());
+            return new CheckResult(
+                    SecondJob.obstacle(
+                                    first.releases().get(first.releases().size() - 1),
+                                    target,
+                                    accepted)
+                            .stream()
+                            .toList(),
+                    List.of(
+                            "The job to Nacos %s has a check of its own, once the first has ended. If that refuses, the cluster stays as the first job has left it."
+                                    .formatted(target)));
+        } catch (IOException e) {
+            return CheckResult.of(
+                    List.of(
+                            new Finding(
+                                    "",
+                                    observer.file().hosts().isPresent()
+                                            ? "nacos2-archive"
+                                            : "image",
+                                    String.valueOf(e.getMessage()),
+                                    "supply it, or correct then in the file")));
+        }
     }
 }

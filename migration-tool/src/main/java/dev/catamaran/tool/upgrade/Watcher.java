@@ -31,6 +31,9 @@ final class Watcher implements Observer.Alarm {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
+    /** The interval while no server and no table is changed. */
+    private static final long RARE_INTERVAL_MS = 10_000;
+
     /** A sample that equals the last one is recorded only this often. */
     private static final long SAMPLE_REPEAT_MS = 60_000;
 
@@ -47,6 +50,8 @@ final class Watcher implements Observer.Alarm {
     private volatile boolean armed;
     private volatile boolean sendsCanaries;
     private volatile boolean reloadsConfigs;
+    private volatile boolean readsRarely;
+    private volatile long lastReadingMs;
     private volatile @Nullable Started started;
     private volatile String unmet = "";
 
@@ -83,6 +88,7 @@ final class Watcher implements Observer.Alarm {
         armed = stopsTheStep;
         sendsCanaries = withCanaries;
         reloadsConfigs = false;
+        readsRarely = false;
         replaced = "";
         expected = Expectation.CALM;
         started = null;
@@ -90,6 +96,17 @@ final class Watcher implements Observer.Alarm {
         if (stop == null) {
             stop = observer.ticker().repeat(INTERVAL, this::read);
         }
+    }
+
+    /** For the rest of this step, spares the servers most readings while they show no symptom. */
+    void readRarely() {
+        readsRarely = true;
+    }
+
+    private synchronized boolean maySkipReading() {
+        return readsRarely
+                && verdict.episodes().isEmpty()
+                && observer.ticker().nowMs() - lastReadingMs < RARE_INTERVAL_MS;
     }
 
     void expect(Expectation disturbance) {
@@ -164,6 +181,9 @@ final class Watcher implements Observer.Alarm {
 
     @Override
     public void waitingFor(String check) {
+        if (!check.isEmpty() && !check.equals(unmet)) {
+            store.log("waiting for " + check);
+        }
         unmet = check;
     }
 
@@ -200,6 +220,9 @@ final class Watcher implements Observer.Alarm {
                                                                 followed.command().key(),
                                                                 log))
                                 .orElse("");
+            }
+            if (maySkipReading()) {
+                return;
             }
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
@@ -248,6 +271,7 @@ final class Watcher implements Observer.Alarm {
     /** Records a reading, and returns the instances whose owners must be asked. */
     private synchronized Set<String> take(Reading reading, Expectation during) {
         long now = observer.ticker().nowMs();
+        lastReadingMs = now;
         Verdict earlier = verdict;
         verdict = earlier.after(reading, now, during);
         recordDisturbances(verdict.endedSince(earlier));

@@ -422,4 +422,21 @@ class SettingsReportTest {
                 "salt",
                 Map.of());
     }
+
+    @Test
+    void aNacos3KeepsItsPortAndPathAndOpensNothing() throws Exception {
+        release = "3.0.3";
+        ProcessSettings process =
+                process("nacos.server.main.port=9000\nnacos.server.contextPath=\n", "", "");
+        Map<String, String> variables =
+                new ImageVariables(process, "3.1.0", Optional.empty(), List.of()).nacos2();
+        assertThat(variables).containsEntry("NACOS_APPLICATION_PORT", "9000");
+        assertThat(variables.get("SPRING_APPLICATION_JSON").replace("\"", ""))
+                .contains(
+                        "nacos.server.contextPath:/,",
+                        "auth.admin.enabled:true",
+                        "auth.console.enabled:true",
+                        "compatibility.admin.enabled:false")
+                .doesNotContain("param.check");
+    }
 }

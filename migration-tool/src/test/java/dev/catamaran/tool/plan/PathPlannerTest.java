@@ -229,7 +229,7 @@ class PathPlannerTest {
                 List.of(
                         List.of("9.9.9", "10.0.0"),
                         List.of("0.8.0", "2.5.0"),
-                        List.of("2.5.1", "3.3.0"),
+                        List.of("2.5.1", "3.4.0"),
                         List.of("1.4.2", "2.6.0"))) {
             Situation s = situation(strange.get(0), strange.get(1));
 
@@ -246,7 +246,7 @@ class PathPlannerTest {
         List<String> commands = rolling.hops().get(0).commands();
         assertThat(commands.get(0)).contains("doSnapshot").contains("/v1/core/ops/raft");
         assertThat(commands.get(1)).startsWith("catamaran backup HOME --to STORE");
-        assertThat(way(situation("3.0.1", "3.1.0"), Kind.ROLLING).hops().get(0).commands().get(0))
+        assertThat(byHand("3.0.1", "3.1.0").hops().get(0).commands().get(0))
                 .contains("/nacos/v3/admin/core/ops/raft");
     }
 

@@ -582,4 +582,19 @@ abstract class SchemaMigrationContract {
             return plan;
         }
     }
+
+    @Test
+    void whatALaterReleaseNeedsIsAddedOnce() throws Exception {
+        NacosDatabase database = database("2.0.4", "").nacos();
+        try (SchemaMigration migration =
+                SchemaMigration.open(database, SchemaMigration.DEFAULT_LOCK_WAIT)) {
+            for (SchemaAddition addition : SchemaAddition.in(SchemaAdditionTest.FILE)) {
+                assertThat(migration.add(addition)).isPresent();
+                assertThat(migration.add(addition)).isEmpty();
+            }
+        }
+        assertThat(database.schema().tables()).containsKey("later");
+        assertThat(database.schema().tables().get("users").columns().get("score").mayBeOmitted())
+                .isTrue();
+    }
 }

@@ -50,6 +50,8 @@ public final class Simulation implements JobStore {
     boolean undoesHarm;
     Set<String> accepted = Set.of();
     final List<Event> timeline = new ArrayList<>();
+    final List<String> output = new ArrayList<>();
+    final List<String> rawErrors = new ArrayList<>();
 
     private final String operator;
     private int jobs;
@@ -121,9 +123,11 @@ public final class Simulation implements JobStore {
                             Optional.empty(),
                             size == 1 ? Way.SINGLE : Way.ROLLING,
                             List.of(),
-                            true);
+                            true,
+                            Optional.empty(),
+                            file.rateLimit());
         }
-        return new Observer(file, cluster, cluster, line -> {});
+        return new Observer(file, cluster, cluster, output::add);
     }
 
     @Override
@@ -287,5 +291,10 @@ public final class Simulation implements JobStore {
     @Override
     public Optional<Content> content() {
         return content;
+    }
+
+    @Override
+    public void log(String line) {
+        rawErrors.add(line);
     }
 }

@@ -226,9 +226,9 @@ class SwapTest {
     @CsvSource({
         "2.0.1, 2.5.1, no-way",
         "2.2.3, 2.3.2, no-way",
-        "2.4.3, 3.0.3, no-way",
+        "2.1.2, 3.0.3, no-way",
         "2.5.1, 2.5.1, no-way",
-        "2.5.1, 3.1.0, untested-target",
+        "3.1.0, 3.3.0, untested-target",
         "2.5.1, 3.3.0, no-way",
         "2.5.1, 3.2.0, clients-cut-off"
     })
@@ -302,5 +302,37 @@ class SwapTest {
         run.saveBaseline(Baseline.EMPTY);
         assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(run.cluster.machines.get(0).process).isEqualTo(Software.NACOS_1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.4.2, 3.0.3", "2.5.1, 3.1.2", "3.0.3, 3.1.0", "2.5.1, 2.5.5"})
+    void aSingleServerGoesStraightToALaterReleaseAndBack(String from, String to) {
+        Simulation simulation = single(1);
+        simulation.cluster.swaps.begin(from, to);
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, to, "there");
+        assertEnds(simulation, simulation.rollback(), Outcome.ROLLED_BACK, from, "back");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.2.3, 3.0.3", "3.0.3, 3.1.0"})
+    void aClusterRollsStraightTo3x(String from, String to) {
+        Simulation simulation = cluster(1, from, to);
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, to, from);
+    }
+
+    @Test
+    void aHealthyRunBeginsWithItsPlanAndLeavesRawErrorsToTheLog() {
+        Simulation simulation = cluster(1, "2.3.2", "2.5.1");
+        simulation.upgrade();
+        assertThat(String.join("\n", simulation.output))
+                .containsSubsequence(
+                        "Plan: from Nacos 2.3.2 to Nacos 2.5.1",
+                        "Restarts: 3",
+                        "up to the step roll-3",
+                        "[1/");
+        assertThat(simulation.rawErrors).anyMatch(line -> line.contains("to answer: "));
+        assertThat(simulation.output)
+                .filteredOn(line -> line.contains("waiting for"))
+                .allMatch(line -> line.endsWith(" s)"));
     }
 }

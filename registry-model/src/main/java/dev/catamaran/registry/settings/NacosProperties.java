@@ -71,6 +71,14 @@ public final class NacosProperties {
                     "nacos.core.auth.enabled", "NACOS_AUTH_ENABLE",
                     "nacos.server.ip", "NACOS_SERVER_IP");
 
+    /** The keys that Nacos 3.x reads in place of Spring's, by Spring's. */
+    private static final Map<String, String> KEYS_OF_3X =
+            Map.of(
+                    "server.port",
+                    "nacos.server.main.port",
+                    "server.servlet.contextPath",
+                    "nacos.server.contextPath");
+
     private static final String VARIABLE = "variable ";
 
     private final Map<String, Value> files = new HashMap<>();
@@ -78,6 +86,7 @@ public final class NacosProperties {
     private final Map<String, String> arguments;
     private final Map<String, String> environment;
     private final boolean ofProcess;
+    private final Map<String, String> renamedKeys;
 
     /** Before 1.4, Nacos reads the login switch past Spring: from a JVM property or the file. */
     private final boolean plainLoginSwitch;
@@ -111,6 +120,7 @@ public final class NacosProperties {
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> this.environment.putIfAbsent(pair[0], pair[1]));
         this.ofProcess = false;
+        this.renamedKeys = Map.of();
         this.plainLoginSwitch = false;
     }
 
@@ -122,6 +132,7 @@ public final class NacosProperties {
         this.arguments = process.command().arguments();
         this.environment = process.environment();
         this.ofProcess = true;
+        this.renamedKeys = process.version().startsWith("3.") ? KEYS_OF_3X : Map.of();
         this.plainLoginSwitch = process.version().matches("1\\.[0-3]\\..*");
     }
 
@@ -271,6 +282,12 @@ public final class NacosProperties {
     }
 
     private Optional<Value> find(String key) {
+        return Optional.ofNullable(renamedKeys.get(key))
+                .flatMap(this::findExactly)
+                .or(() -> findExactly(key));
+    }
+
+    private Optional<Value> findExactly(String key) {
         Optional<Value> option =
                 Optional.ofNullable(jvm.get(key)).map(text -> new Value(text, "-D option"));
         Optional<Value> file = Optional.ofNullable(files.get(key));

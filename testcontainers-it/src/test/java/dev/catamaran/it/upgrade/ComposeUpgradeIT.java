@@ -142,6 +142,51 @@ class ComposeUpgradeIT {
                 ComposeUpgradeIT::saveLogs);
     }
 
+    @Test
+    @Upgrades(
+            value = {"staged, 1.4.1 to 2.5", "rolling, 2.5.1 to 3.0.3"},
+            on = UpgradePlatform.COMPOSE)
+    void from141To3WithOneCommand() throws IOException {
+        Path last = HostsSupplies.archive("3.0.3");
+        ContainerRun.play(
+                "compose-1-to-3",
+                "1.4.1",
+                PROGRAMS,
+                run -> {
+                    String image =
+                            Hosts.execute(
+                                    ContainerNode.script(
+                                            "images.sh",
+                                            "nacos",
+                                            ContainerRun.IMAGE_CACHE,
+                                            last,
+                                            run.nacosDocker.resolve("3.0.3"),
+                                            System.getProperty("java.home")));
+                    Path file = start(run, "hostname", run.supplies.nacos2());
+                    run.node.run(
+                            "docker", "load", "-i", image.substring(image.lastIndexOf('\n') + 1));
+                    run.connect(PUBLISHED_PORTS);
+                    run.probe("before");
+                    run.driver.init(
+                            "--compose=" + file,
+                            "--image=" + CATAMARAN_IMAGE,
+                            "--to-image=" + run.nacos2Image(),
+                            "--then=localhost/nacos-server:3.0.3");
+                    run.upgradeToTheEnd();
+                    run.assertRelease("3.0.3");
+                    run.assertNothingLost();
+                    run.assertUndisturbed(run.figures());
+                    run.node.run(
+                            "curl",
+                            "-fsm",
+                            "20",
+                            "http://"
+                                    + ContainerNode.IP
+                                    + ":[8080-8082]/v3/console/health/readiness");
+                },
+                ComposeUpgradeIT::saveLogs);
+    }
+
     private static void play(String example, List<String> servers, ContainerRun.Scenario scenario)
             throws IOException {
         ContainerRun.play(

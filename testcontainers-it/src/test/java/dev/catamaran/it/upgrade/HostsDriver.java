@@ -37,6 +37,7 @@ final class HostsDriver {
     private final Consumer<String> notes;
     private String settle = System.getProperty("catamaran.it.settle", "");
     private int commands;
+    private String archive = HostsSupplies.release().toString();
     private boolean inPlace;
 
     HostsDriver(
@@ -58,8 +59,14 @@ final class HostsDriver {
         unpack();
     }
 
+    /** From now on, commands come from this release archive. */
+    void use(Path other) throws IOException {
+        archive = other.toString();
+        Hosts.execute(new ProcessBuilder("find", release.toString(), "-mindepth", "1", "-delete"));
+        unpack();
+    }
+
     private void unpack() throws IOException {
-        String archive = HostsSupplies.release().toString();
         Hosts.execute(
                 new ProcessBuilder("tar", "-xzf", archive, "--strip-components=1")
                         .directory(release.toFile()));

@@ -1,5 +1,7 @@
 package dev.catamaran.it.upgrade;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,6 +90,46 @@ final class HostsRun extends ClusterRun {
         options.add("mysql=" + supplies.mysql());
         note("starting Nacos " + setup.version() + " with " + setup.options());
         hosts.up(options);
+    }
+
+    /** The options of {@code upgrade init} for this target. */
+    String[] initOptions(String target, String... more) throws IOException {
+        List<String> options =
+                new ArrayList<>(
+                        List.of(
+                                "--member=" + Hosts.SERVERS.get(0),
+                                "--ssh=operator",
+                                "--ssh-config=" + hosts.sshConfig(),
+                                "--to=" + HostsSupplies.archive(target)));
+        options.addAll(List.of(more));
+        return options.toArray(String[]::new);
+    }
+
+    /** The console of Nacos 3.x starts after its server. */
+    void assertConsole(int host) {
+        await("the console of host " + host)
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
+                .untilAsserted(
+                        () ->
+                                hosts.on(
+                                        host,
+                                        "curl -fsm 5 "
+                                                + Hosts.ip(host)
+                                                + ":8080/v3/console/health/readiness"));
+    }
+
+    /** A Nacos 3.x must come back with its content, and without the driver's files. */
+    void assertAfterCleanupAndReboot(String release, List<Integer> numbers) throws IOException {
+        driver.expect(
+                0, "upgrade", "cleanup", HostsDriver.FILE, "--backups", "--old-release", "--yes");
+        hosts.reboot();
+        numbers.forEach(this::assertConsole);
+        assertRelease(release);
+        audit();
+        probe("after the reboot");
+        assertNothingLostOrWrong();
     }
 
     List<String> nacos1Processes() {

@@ -72,6 +72,25 @@ class HostsUpgradeIT {
                 "1.3.2", stock("1.3.2", OLD_FORM_SIZE, "logins=file"), HostsUpgradeIT::upgrade);
     }
 
+    @Test
+    @Upgrades(
+            value = {"staged, 1.4.1 to 2.5", "rolling, 2.5.1 to 3.0.3"},
+            on = UpgradePlatform.HOSTS)
+    void from141To3WithOneCommand() throws IOException {
+        HostsRun.play(
+                "1-to-3",
+                stock("1.4.1", OLD_FORM_SIZE, "logins=file", "hardened=yes"),
+                run -> {
+                    run.driver.keepLayout();
+                    run.probe("before");
+                    run.driver.init(
+                            run.initOptions("2.5.1", "--then=" + HostsSupplies.archive("3.0.3")));
+                    run.upgradeToTheEnd();
+                    run.assertUndisturbed(run.figures());
+                    run.assertAfterCleanupAndReboot("3.0.3", Hosts.NUMBERS);
+                });
+    }
+
     private static void init(HostsRun run) throws IOException {
         run.driver.init(
                 "--member=" + Hosts.SERVERS.get(0),

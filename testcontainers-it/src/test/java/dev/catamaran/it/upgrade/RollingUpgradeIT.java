@@ -138,6 +138,21 @@ class RollingUpgradeIT {
                 });
     }
 
+    @Test
+    @Upgrades(value = "rolling, 2.2.3 to 3.0.3", on = UpgradePlatform.HOSTS)
+    void from223To3() throws IOException {
+        HostsRun.play(
+                "roll-2.2.3-to-3",
+                stock("2.2.3", FORM_SIZE, "logins=file", "hardened=yes"),
+                run -> {
+                    run.driver.keepLayout();
+                    run.prepareRoll();
+                    init(run, LAST);
+                    run.roll(LAST);
+                    Hosts.NUMBERS.forEach(run::assertConsole);
+                });
+    }
+
     private static void init(HostsRun run, String target, String... via) throws IOException {
         run.probe("before");
         List<String> options =

@@ -8,6 +8,7 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 @Tag("alone")
 class SingleServerIT {
+    private static final String SERVER = Hosts.SERVERS.get(0);
+
     @Test
     @Upgrades(value = "single, 1.4.2 to 2.5", on = UpgradePlatform.HOSTS)
     void from142OnDerby() throws IOException {
@@ -58,13 +61,53 @@ class SingleServerIT {
                 });
     }
 
+    @Test
+    @Upgrades(
+            value = {"single, 1.4.1 to 3.0.3", "single, 3.0.3 to 3.1"},
+            on = UpgradePlatform.HOSTS)
+    void from141OnDerbyTo3AndBack() throws IOException {
+        HostsRun.play(
+                "single-1.4.1-to-3",
+                stock(
+                        "1.4.1",
+                        HostsUpgradeIT.OLD_FORM_SIZE,
+                        "logins=file",
+                        "mode=standalone",
+                        "storage=derby",
+                        "hardened=yes"),
+                run -> {
+                    run.driver.keepLayout();
+                    new SingleServerScenario(run, SERVER, "1.4.1", "3.0.3")
+                            .play(run.initOptions("3.0.3"));
+                    run.assertConsole(1);
+                    Files.delete(run.driver.folder().resolve(HostsDriver.FILE));
+                    run.driver.init(run.initOptions("3.1.0"));
+                    // this file has replaced nothing yet, although the first upgrade has left a way
+                    // back
+                    run.driver.expect(3, "upgrade", "rollback", HostsDriver.FILE, "--yes");
+                    run.upgradeDirectly();
+                    run.assertAfterCleanupAndReboot("3.1.0", List.of(1));
+                });
+    }
+
+    @Test
+    @Upgrades(value = "single, 2.2.3 to 3.1", on = UpgradePlatform.HOSTS)
+    void from223OnMySqlTo31() throws IOException {
+        HostsRun.play(
+                "single-2.2.3-to-3",
+                stock("2.2.3", FORM_SIZE, "logins=file", "mode=standalone"),
+                run -> {
+                    run.driver.keepLayout();
+                    // the console of 2.x grants the default namespace only under its empty ID
+                    run.hosts.sql("DELETE FROM permissions WHERE resource LIKE 'public:%'");
+                    run.addGrpcApplications();
+                    new SingleServerScenario(run, SERVER, "2.2.3", "3.1.0")
+                            .upgrade(run.initOptions("3.1.0"));
+                    run.assertConsole(1);
+                });
+    }
+
     private static void play(HostsRun run, String version) throws IOException {
-        String server = Hosts.SERVERS.get(0);
-        new SingleServerScenario(run, server, version)
-                .play(
-                        "--member=" + server,
-                        "--ssh=operator",
-                        "--ssh-config=" + run.hosts.sshConfig(),
-                        "--nacos2=" + HostsSupplies.archive("2.5.1"));
+        new SingleServerScenario(run, SERVER, version).play(run.initOptions("2.5.1"));
     }
 }

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Takes a single server to 2.5 and back while applications write, and again while none does. */
-record SingleServerScenario(ClusterRun run, String server, String version) {
-    private static final String TARGET = "2.5.1";
+/**
+ * Takes a single server to a target and back while applications write, and again while none does.
+ */
+record SingleServerScenario(ClusterRun run, String server, String version, String target) {
+
     private static final String PARTS = "--include=naming,configs,namespaces";
 
     private static final String CALL =
@@ -40,6 +42,10 @@ record SingleServerScenario(ClusterRun run, String server, String version) {
             call GET 'auth/permissions?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
             """;
 
+    SingleServerScenario(ClusterRun run, String server, String version) {
+        this(run, server, version, "2.5.1");
+    }
+
     private String shell(String script) throws IOException {
         ProcessBuilder bash =
                 run.asOperator(List.of("bash", "-ec", CALL.formatted(server) + script));
@@ -47,8 +53,8 @@ record SingleServerScenario(ClusterRun run, String server, String version) {
         return Hosts.execute(bash);
     }
 
-    /** Plays it, with these options of {@code upgrade init}. */
-    void play(String... options) throws IOException {
+    /** Upgrades once, with these options of {@code upgrade init}, and returns what must stay. */
+    String upgrade(String... options) throws IOException {
         shell(SEED);
         String kept = shell(READ);
         run.softly
@@ -66,9 +72,15 @@ record SingleServerScenario(ClusterRun run, String server, String version) {
                 .assertThat(run.figures().since(from).instanceSecondsMissingPer100())
                 .as("missed instance-seconds per 100 instances, at a heartbeat every 5 s")
                 .isLessThanOrEqualTo(100 * 5);
-        run.assertRelease(TARGET);
+        run.assertRelease(target);
         run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
         run.assertNothingLostOrWrong();
+        return kept;
+    }
+
+    /** Plays all of it. */
+    void play(String... options) throws IOException {
+        String kept = upgrade(options);
 
         run.endWrites();
         run.driver

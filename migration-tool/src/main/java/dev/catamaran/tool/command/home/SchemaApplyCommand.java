@@ -3,7 +3,10 @@ package dev.catamaran.tool.command.home;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.schema.SchemaMigration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +63,14 @@ final class SchemaApplyCommand implements Callable<Integer> {
                             + " what 2.x has changed or deleted since.")
     private boolean syncCopies;
 
+    @Option(
+            names = "--add",
+            paramLabel = "SQL",
+            description =
+                    "A CREATE TABLE, or an ALTER TABLE with one ADD COLUMN, that a later release"
+                            + " needs. It is run unless that exists; may be repeated.")
+    private List<String> additions = new ArrayList<>();
+
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean json;
 
@@ -72,8 +83,24 @@ final class SchemaApplyCommand implements Callable<Integer> {
                     spec.commandLine(), "--lock-wait takes 1 to " + MAX_LOCK_WAIT + " seconds");
         }
         SchemaApplyJob order =
-                new SchemaApplyJob(options.target(), to, create, lockWait, syncCopies);
+                new SchemaApplyJob(
+                        options.target(),
+                        to,
+                        create,
+                        lockWait,
+                        syncCopies,
+                        additions.stream().map(this::addition).toList());
         Replies replies = new Replies(spec, json);
         return HomeRun.of(spec, replies, order, HomeJob.of(journals, order, replies));
+    }
+
+    private SchemaAddition addition(String sql) {
+        return SchemaAddition.parse(sql)
+                .orElseThrow(
+                        () ->
+                                new ParameterException(
+                                        spec.commandLine(),
+                                        "--add takes one CREATE TABLE, or one ALTER TABLE with one"
+                                                + " ADD COLUMN"));
     }
 }

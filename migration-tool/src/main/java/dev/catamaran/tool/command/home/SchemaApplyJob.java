@@ -6,6 +6,7 @@ import dev.catamaran.tool.rebuild.disk.Watch;
 import dev.catamaran.tool.schema.Change;
 import dev.catamaran.tool.schema.DefaultNamespaceSync;
 import dev.catamaran.tool.schema.NacosDatabase;
+import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaMigration;
 import dev.catamaran.tool.schema.SchemaPlan;
@@ -13,6 +14,7 @@ import dev.catamaran.tool.schema.SchemaReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +26,8 @@ record SchemaApplyJob(
         MemberVersion to,
         boolean create,
         long lockWaitSeconds,
-        boolean syncCopies)
+        boolean syncCopies,
+        List<SchemaAddition> additions)
         implements HomeOrder {
 
     static final String VERB = "schema apply";
@@ -41,7 +44,13 @@ record SchemaApplyJob(
                                         version,
                                         from.text("create").orElse("").equals("true"),
                                         Long.parseLong(from.text("lock-wait").orElseThrow()),
-                                        from.text("sync-copies").isPresent()));
+                                        from.text("sync-copies").isPresent(),
+                                        from.text("add")
+                                                .orElse("")
+                                                .lines()
+                                                .flatMap(
+                                                        line -> SchemaAddition.parse(line).stream())
+                                                .toList()));
     }
 
     @Override
@@ -57,6 +66,13 @@ record SchemaApplyJob(
                         .with("to", to.toString())
                         .with("create", Boolean.toString(create))
                         .with("lock-wait", Long.toString(lockWaitSeconds));
+        if (!additions.isEmpty()) {
+            arguments =
+                    arguments.with(
+                            "add",
+                            String.join(
+                                    "\n", additions.stream().map(SchemaAddition::ddl).toList()));
+        }
         HomeOrders.Arguments all = syncCopies ? arguments.with("sync-copies", "true") : arguments;
         return target.url().map(url -> all.with("url", url)).orElse(all).map();
     }
@@ -82,11 +98,15 @@ record SchemaApplyJob(
             try (SchemaMigration migration =
                     SchemaMigration.open(database, Duration.ofSeconds(lockWaitSeconds))) {
                 SchemaPlan plan = migration.prepare(to, create);
-                changes = plan.changes();
+                changes = new ArrayList<>(plan.changes());
                 if (!changes.isEmpty()) {
                     watch.begins(changes.stream().map(Change::name).toList(), "");
                     begun = true;
                     migration.run(plan, progress(plan, watch));
+                }
+                for (SchemaAddition addition : additions) {
+                    begun = true;
+                    migration.add(addition).ifPresent(changes::add);
                 }
             }
             int synced = syncCopies ? DefaultNamespaceSync.sync(database) : 0;

@@ -110,7 +110,9 @@ final class RehearseWithNacos {
             printer.progress(kept);
         }
         printer.ending(
-                new UpgradeJob.Ending(ending.job(), ending.result(), report, ending.harm()), "");
+                new UpgradeJob.Ending(
+                        ending.job(), ending.result(), report, ending.harm(), List.of()),
+                "");
         return passed ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 

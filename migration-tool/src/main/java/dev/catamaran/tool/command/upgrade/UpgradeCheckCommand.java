@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,12 +45,12 @@ final class UpgradeCheckCommand implements Callable<Integer> {
                 return checkInJob(session);
             }
             List<Finding> programs = session.missingPrograms();
+            UpgradeOptions.Session due =
+                    programs.isEmpty() ? session.current(Optional.empty()) : session;
             UpgradeCheck check =
                     new UpgradeCheck(
-                            session.observer(),
-                            programs.isEmpty()
-                                    ? session.platformForCheck()
-                                    : (name, address) -> {});
+                            due.observer(),
+                            programs.isEmpty() ? due.platformForCheck() : (name, address) -> {});
             return session.printer()
                     .check(CheckResult.of(programs).and(check.run(options.accepted())));
         } catch (StepFailedException e) {

@@ -170,12 +170,12 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
                         : " (--"
                                 + kind.replace("way-back", "backups --old-release")
                                 + " removes it)";
-        return "%-6s %s %-11s %5d MB  %s%s"
+        return "%-6s %s %-11s %8s  %s%s"
                 .formatted(
                         chosen ? "remove" : "keep",
                         one.node(),
                         kind,
-                        one.megabytes(),
+                        one.megabytes() == 0 ? "" : one.megabytes() + " MB",
                         one.path(),
                         chosen ? "" : why);
     }

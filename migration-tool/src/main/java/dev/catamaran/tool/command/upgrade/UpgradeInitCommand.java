@@ -18,6 +18,7 @@ import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.file.YamlText;
 import dev.catamaran.tool.upgrade.hosts.HostsInit;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesInit;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
@@ -58,18 +59,18 @@ import picocli.CommandLine.Spec;
             "For containers of docker run, give the two images and --container, or --member with"
                     + " --ssh for other machines.",
             "",
-            "The target is 2.3 to 2.5 for a cluster of 1.x, 2.5 for a single server or a cluster of"
-                    + " 2.0 to 2.4, and 3.x for a cluster of 2.5."
+            "A single server, and a cluster of 2.2.3 or later, go straight to 2.5, 3.0 or 3.1. An"
+                    + " older cluster goes to 2.5 first; name 3.x with --then."
         },
         footer = {
             "",
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
-            "      --nacos2 nacos-server-2.5.1.tar.gz",
+            "      --to nacos-server-2.5.1.tar.gz",
             "  catamaran upgrade init --container nacos --image catamaran:0.2.0 \\",
-            "      --nacos2-image nacos/nacos-server:v2.5.1",
+            "      --to-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --statefulset nacos --image catamaran:0.2.0 \\",
-            "      --nacos2-image nacos/nacos-server:v2.5.1",
+            "      --to-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
             "",
             "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
@@ -99,7 +100,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String ssh;
 
     @Option(
-            names = "--nacos2",
+            names = {"--to", "--nacos2"},
             paramLabel = "ARCHIVE",
             description = "With --ssh: the .tar.gz of the target, on this machine.")
     private @Nullable Path nacos2;
@@ -126,7 +127,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String image;
 
     @Option(
-            names = "--nacos2-image",
+            names = {"--to-image", "--nacos2-image"},
             paramLabel = "IMAGE",
             description = "For containers: the image of the target.")
     private @Nullable String nacos2Image;
@@ -138,6 +139,14 @@ final class UpgradeInitCommand implements Callable<Integer> {
                     "For a cluster of 2.x: the archive or image of a release on the way; may be"
                             + " repeated. None is needed.")
     private List<String> via = new ArrayList<>();
+
+    @Option(
+            names = "--then",
+            paramLabel = "RELEASE",
+            description =
+                    "For a cluster before 2.2.3: the archive or image of a Nacos 3.x to go on to,"
+                            + " once the target runs.")
+    private @Nullable String then;
 
     @Option(
             names = "--compose",
@@ -198,7 +207,11 @@ final class UpgradeInitCommand implements Callable<Integer> {
         }
         NewFile file;
         try {
-            file = NewFile.of(inContainers ? containers() : hosts(findings), findings);
+            file =
+                    NewFile.of(
+                            inContainers ? containers() : hosts(findings),
+                            findings,
+                            thenLine(inContainers, findings));
         } catch (StepFailedException refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
@@ -215,6 +228,24 @@ final class UpgradeInitCommand implements Callable<Integer> {
                         Map.of("file", out.toString(), "nodes", file.nodes()));
     }
 
+    private String thenLine(boolean inContainers, List<Finding> findings) {
+        if (then == null) {
+            return "";
+        }
+        if (!inContainers && !Files.isRegularFile(Path.of(then))) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "nacos2-archive",
+                            then + " is not a file",
+                            "give --then the archive of Nacos 3.x, as it was downloaded"));
+        }
+        return "\n# Once the target runs everywhere, a second job rolls on to this release.\nthen: %s\n"
+                .formatted(
+                        YamlText.quoted(
+                                inContainers ? then : Path.of(then).toAbsolutePath().normalize()));
+    }
+
     private NewFile.Source hosts(List<Finding> findings) throws IOException, InterruptedException {
         if (member.isEmpty()) {
             throw wrong(
@@ -223,7 +254,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
         }
         if ((ssh == null) != (nacos2 == null)
                 || (ssh == null ? sshConfig != null : example != null)) {
-            throw wrong("Give --ssh USER and --nacos2 ARCHIVE together, or else --for KIND");
+            throw wrong("Give --ssh USER and --to ARCHIVE together, or else --for KIND");
         }
 
         ServerAddress address = MemberOptions.address(member, spec);
@@ -266,8 +297,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
                 || nacos2Image == null
                 || (namespace != null && workload == null)) {
             throw wrong(
-                    "For containers give --image, --nacos2-image and one of --container, --member,"
-                        + " --compose, --statefulset and --deployment, without --for or --nacos2");
+                    "For containers give --image, --to-image and one of --container, --member,"
+                            + " --compose, --statefulset and --deployment, without --for or --to");
         }
         if (docker) {
             return docker(image, nacos2Image);

@@ -23,6 +23,7 @@ import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.ProcessRunner;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -79,6 +81,39 @@ final class UpgradeOptions {
             return file.deployment(Kubernetes.class).isPresent()
                     ? KubernetesPlatform.JOBS
                     : directory().resolve("upgrade-jobs");
+        }
+
+        /** The session of the file's second job, which shares this one's connections. */
+        Session onward() {
+            return new Session(
+                    source,
+                    file.onward().orElseThrow(),
+                    admin,
+                    token,
+                    cluster,
+                    printer,
+                    trialComparesContent);
+        }
+
+        /** The session of the job that is due, given the target of any unfinished one. */
+        Session current(Optional<String> unfinishedTarget) {
+            if (file.then().isEmpty()) {
+                return this;
+            }
+            // a platform resolves the names of containers from its creation on
+            platformForCheck();
+            return SecondJob.isDue(file.way(), unfinishedTarget, observer().state())
+                    ? onward()
+                    : this;
+        }
+
+        /** The release that the file upgrades to; empty if its archive or image is gone. */
+        Optional<String> target() throws InterruptedException {
+            try {
+                return Optional.of(control(context(directory())).target());
+            } catch (IOException gone) {
+                return Optional.empty();
+            }
         }
 
         Observer observer() {
@@ -163,7 +198,7 @@ final class UpgradeOptions {
                 file,
                 admin,
                 token,
-                new HttpCluster(file.contextPath(), admin, token),
+                new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
                 new UpgradePrinter(verb, json),
                 !accepted.contains(Content.STORE_DIFFERS) && !accepted.contains(Content.CHANGED));
     }

@@ -39,7 +39,8 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             @Nullable String report,
             List<JobProgress.StepResult> done,
             List<String> remaining,
-            List<String> harm) {}
+            List<String> harm,
+            List<String> summary) {}
 
     /** A step of a dry run, with its commands as they are for the first node. */
     record PlannedStep(String step, String title, List<PlannedCommand> commands) {}
@@ -63,6 +64,13 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         out.print(result.out());
         out.flush();
         return result.exitCode();
+    }
+
+    /** As progress, since standard output holds one answer. */
+    void firstJobEnded(UpgradeJob.Ending ending) {
+        progress("The first of two jobs has ended. " + UpgradeReport.headline(ending.result()));
+
+        ending.report().ifPresent(page -> progress("Its report: " + page));
     }
 
     int refusal(String why) {
@@ -142,6 +150,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         if (!ending.harm().isEmpty() && ending.result().message().isEmpty()) {
             lines.add("There was harm on the way: " + ending.harm().get(0));
         }
+        lines.addAll(ending.summary());
         if (!again.isEmpty() && progress.current().isPresent() && outcome != Outcome.REFUSED) {
             lines.add(
                     "Go on:     catamaran upgrade "
@@ -164,7 +173,8 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
                         ending.report().map(Path::toString).orElse(null),
                         progress.done(),
                         progress.remaining().stream().map(Step::name).toList(),
-                        ending.harm()),
+                        ending.harm(),
+                        ending.summary()),
                 lines);
         return switch (outcome) {
             case UPGRADED, ROLLED_BACK, RESTARTED, PAUSED -> ExitCodes.DONE;

@@ -113,7 +113,10 @@ final class UpgradeRun {
         try {
             JobLauncher.Result result = common.launch(session, words(goal));
             if (result.exitCode() == UpgradePrinter.UNCONFIRMED
-                    && typesYes(session.file().way() == Way.STAGED ? FINALIZE : REMAINING_STEPS)) {
+                    && typesYes(
+                            session.file().way() == Way.STAGED && session.file().then().isEmpty()
+                                    ? FINALIZE
+                                    : REMAINING_STEPS)) {
                 yes = true;
                 takeOver = false;
                 acceptMissing = false;
@@ -155,6 +158,11 @@ final class UpgradeRun {
                             folders,
                             new ToolVersion().getVersion()[0]);
             Optional<Job> unfinished = unfinished(journals, job);
+            UpgradeOptions.Session due =
+                    session.current(UpgradeJob.target(unfinished.filter(any -> !takeOver)));
+            if (!due.file().equals(session.file())) {
+                return drive(due, verb, goal);
+            }
             // before any server is read, since the platform resolves the names of containers
             Platform platform = session.platformForCheck();
             Admission admission = job.admission(unfinished, takeOver);
@@ -167,11 +175,7 @@ final class UpgradeRun {
             if (goal == Goal.ROLLBACK
                     && unfinished.isEmpty()
                     && session.file().way() == Way.SINGLE) {
-                try {
-                    platform.inspector().requireWayBack(progress.steps().get(0).to());
-                } catch (IOException e) {
-                    throw new StepFailedException("the rollback cannot begin: " + e.getMessage());
-                }
+                requireWayBack(session, platform, progress.target());
             }
             List<Step> steps = steps(progress, verb);
             if (dryRun) {
@@ -183,17 +187,53 @@ final class UpgradeRun {
             try (Journal journal = journals.open(System.getenv());
                     OrderlyExit exit = new OrderlyExit()) {
                 exit.watch();
-                return printer.ending(
-                        job.run(journal, unfinished, progress, session::platform, options(printer)),
-                        session.source()
-                                + journals.again()
-                                + common.accepted().stream()
-                                        .sorted()
-                                        .map(key -> " --accept " + key)
-                                        .collect(Collectors.joining()));
+                UpgradeJob.Ending ending =
+                        job.run(journal, unfinished, progress, session::platform, options(printer));
+                if (ending.result().outcome() != Driver.Outcome.UPGRADED
+                        || session.file().then().isEmpty()
+                        || until != null
+                        || !ending.harm().isEmpty()) {
+                    if (ending.result().outcome() == Driver.Outcome.UPGRADED) {
+                        session.file()
+                                .then()
+                                .ifPresent(
+                                        next ->
+                                                printer.progress(
+                                                        "The job to %s has not begun. Read the report, and run the command again"
+                                                                .formatted(next)));
+                    }
+                    return printer.ending(
+                            ending,
+                            session.source()
+                                    + journals.again()
+                                    + common.accepted().stream()
+                                            .sorted()
+                                            .map(key -> " --accept " + key)
+                                            .collect(Collectors.joining()));
+                }
+                printer.firstJobEnded(ending);
             }
+            takeOver = false;
+            acceptMissing = false;
+            return drive(session.onward(), verb, goal);
         } catch (StepFailedException refusal) {
             return printer.refusal(String.valueOf(refusal.getMessage()));
+        }
+    }
+
+    private static void requireWayBack(
+            UpgradeOptions.Session session, Platform platform, String release)
+            throws StepFailedException, InterruptedException {
+        try {
+            platform.inspector().requireWayBack(release);
+        } catch (IOException e) {
+            throw new StepFailedException("the rollback cannot begin: " + e.getMessage());
+        }
+        Optional<String> other = session.target().filter(target -> !target.equals(release));
+        if (other.isPresent()) {
+            throw new StepFailedException(
+                    "the server runs Nacos %s, and this file leads to %s. To leave %1$s, use the file that led to it"
+                            .formatted(release, other.get()));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.UnreachableException;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
+import dev.failsafe.RateLimiter;
 import dev.failsafe.RetryPolicy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
@@ -79,6 +81,7 @@ public final class LiveServer implements AutoCloseable {
 
     private volatile ServerAddress address;
     private volatile boolean located;
+    private volatile @Nullable RateLimiter<Object> rate;
 
     /** Whether it ever answered: only then a refused connection may be a restart. */
     private volatile boolean reached;
@@ -199,6 +202,19 @@ public final class LiveServer implements AutoCloseable {
     public String token() throws IOException {
         locate();
         return login.token();
+    }
+
+    /** From now on, a call that would exceed this rate waits. Retries count too. */
+    public void limitRate(int callsPerSecond) {
+        rate = RateLimiter.smoothBuilder(callsPerSecond, Duration.ofSeconds(1)).build();
+    }
+
+    private void awaitPermit() {
+        RateLimiter<Object> limiter = rate;
+        if (limiter != null) {
+            // an interrupted driver must still be able to restore the servers' switches
+            LockSupport.parkNanos(limiter.reservePermit().toNanos());
+        }
     }
 
     Duration patience() {
@@ -355,6 +371,7 @@ public final class LiveServer implements AutoCloseable {
     private ServerReply send(
             ServerCall call, String token, HttpClientResponseHandler<ServerReply> handler)
             throws IOException {
+        awaitPermit();
         try {
             ServerReply reply = http.execute(call.request(address, token), handler);
             reached = true;

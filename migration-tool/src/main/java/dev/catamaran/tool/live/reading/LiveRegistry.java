@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A live server's records: read whole, and written one by one. */
 public final class LiveRegistry implements AutoCloseable {
@@ -77,14 +78,20 @@ public final class LiveRegistry implements AutoCloseable {
         return whole(survey(progress));
     }
 
-    /** The same, and hands over the ephemeral instances, also disabled and unhealthy ones. */
-    public RegistryTable readWithEphemeral(Consumer<InstanceRecord> ephemeral) throws IOException {
-        RegistryScan records = survey(Progress.SILENT);
+    /**
+     * The same for some services, and hands over their ephemeral instances, also disabled and
+     * unhealthy ones.
+     */
+    public RegistryTable readWithEphemeral(
+            Predicate<ServiceKey> wanted, Consumer<InstanceRecord> ephemeral) throws IOException {
+        Gaps gaps = new Gaps();
+        RegistryScan records = new RegistryScan(reader(gaps), gaps, parallel);
+        records.read(wanted, "", Progress.SILENT);
         List<InstanceRecord> instances =
                 records.hasEphemeralInstances()
                         ? records.instances()
                         : Parallel.map(
-                                        serviceKeys(),
+                                        serviceKeys().stream().filter(wanted).toList(),
                                         parallel,
                                         new Catalog(server::call, kind)::read)
                                 .stream()

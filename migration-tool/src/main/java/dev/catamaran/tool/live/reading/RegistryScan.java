@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** One reading of all services of a server, with the cross-checks that show it to be complete. */
 final class RegistryScan {
@@ -47,7 +48,12 @@ final class RegistryScan {
 
     /** Reads every service. One that cannot be read is noted and does not hide the others. */
     void readAll(String what, Progress progress) throws IOException {
-        Collection<ServiceKey> keys = reader.services();
+        read(key -> true, what, progress);
+    }
+
+    /** The same for some services. */
+    void read(Predicate<ServiceKey> wanted, String what, Progress progress) throws IOException {
+        Collection<ServiceKey> keys = reader.services().stream().filter(wanted).toList();
         progress.begins(what, keys.size());
         try {
             read(keys, progress);

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
+
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the Nacos cluster of a running Compose project, and writes its upgrade file.
@@ -200,10 +201,5 @@ public record ComposeInit(
                         quoted(image),
                         quoted(nacos2Image),
                         nodes);
-    }
-
-    /** JSON is YAML. */
-    private static String quoted(Object value) {
-        return JsonMapper.shared().writeValueAsString(value);
     }
 }

@@ -2,11 +2,12 @@ package dev.catamaran.tool.upgrade.compose;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
-import dev.catamaran.tool.upgrade.container.YamlText;
+import dev.catamaran.tool.upgrade.file.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -185,6 +187,18 @@ final class ComposeModel {
         ComposeModel copy = copy();
         missingGrpcPorts(service, httpPort)
                 .forEach(port -> copy.edit(service).withArrayProperty("ports").add(port));
+        return copy;
+    }
+
+    /** Publishes the console, and moves a health check to the route of Nacos 3.x. */
+    ComposeModel forNacos3(String service, List<String> consolePorts) {
+        ComposeModel copy = copy();
+        consolePorts.forEach(port -> copy.edit(service).withArrayProperty("ports").add(port));
+        if (copy.edit(service).at("/healthcheck/test") instanceof ArrayNode test) {
+            for (int i = 0; i < test.size(); i++) {
+                test.set(i, ServerApi.healthPathOn3x(test.get(i).asString()));
+            }
+        }
         return copy;
     }
 

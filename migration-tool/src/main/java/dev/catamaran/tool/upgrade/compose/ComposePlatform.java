@@ -11,8 +11,10 @@ import dev.catamaran.tool.upgrade.container.ContainerAddresses;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
+import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
@@ -88,7 +90,28 @@ public final class ComposePlatform extends EnginePlatform {
         return new ComposeCheck(
                 engine,
                 compose,
-                ComposeModel.resolve(engine, Optional.of(compose.project()), workspace.sources()));
+                resolve(fileOfEarlierJob().map(List::of).orElse(workspace.sources())));
+    }
+
+    private ComposeModel resolve(List<Path> files) throws IOException, InterruptedException {
+        return ComposeModel.resolve(engine, Optional.of(compose.project()), files);
+    }
+
+    /**
+     * The final file of an earlier upgrade, if servers still run from it. The operator's files then
+     * describe the release before.
+     */
+    private Optional<Path> fileOfEarlierJob() throws IOException, InterruptedException {
+        List<String> images = ReleaseImages.named(file.via(), compose.nacos2Image());
+        return engine.containers(filter(compose)).stream()
+                .filter(one -> file.way() == Way.ROLLING && !images.contains(one.imageName()))
+                .map(one -> Path.of(one.label("project.config_files")))
+                .filter(
+                        path ->
+                                path.startsWith(workspace.folder())
+                                        && String.valueOf(path.getFileName())
+                                                .matches("compose\\.nacos[2-][^,]*"))
+                .findFirst();
     }
 
     @Override
@@ -252,7 +275,9 @@ public final class ComposePlatform extends EnginePlatform {
         }
         if (upgraded) {
             try {
-                next += " " + workspace.writeChanges();
+                next += " " + workspace.writeChanges(resolve(workspace.sources()), targetsNacos3());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             } catch (IOException e) {
                 next += " The changes to your own file cannot be written: " + e.getMessage();
             }

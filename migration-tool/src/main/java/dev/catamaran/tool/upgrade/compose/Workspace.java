@@ -3,7 +3,9 @@ package dev.catamaran.tool.upgrade.compose;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
+import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
@@ -12,11 +14,13 @@ import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The driver's folder: what was read before the first stop, and the Compose files made from that.
@@ -113,6 +117,9 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                     model.withDataVolume(service)
                             .withGrpcPorts(service, member(node.getKey()).port())
                             .withImage(service, image, saved().settings(service).nacos2());
+            if (NacosReleases.isNacos3(NacosReleases.version(release))) {
+                model = model.forNacos3(service, ConsolePorts.saved(saved(), service));
+            }
         }
         return compose(file(release), model);
     }
@@ -174,19 +181,28 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     }
 
     /** Writes the smallest change to the operator's files, and says what to do with it. */
-    String writeChanges() throws IOException {
-        ComposeModel model = model();
+    String writeChanges(ComposeModel model, boolean toNacos3) throws IOException {
         ComposeChanges changes = new ComposeChanges();
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
+            Map<String, String> wanted = new TreeMap<>(model().variables(service));
+            wanted.putAll(saved().settings(service).nacos2());
+            List<Object> ports =
+                    new ArrayList<>(model.missingGrpcPorts(service, member(node.getKey()).port()));
+            ports.addAll(ConsolePorts.saved(saved(), service));
             changes.add(
                     service,
                     compose.nacos2Image(),
                     model.variables(service),
-                    saved().settings(service).nacos2(),
-                    model.missingGrpcPorts(service, member(node.getKey()).port()),
+                    wanted,
+                    ports,
                     Optional.of(model.dataVolume(service))
                             .filter(any -> !model.keepsData(service)));
+            JsonNode health =
+                    model.forNacos3(service, List.of()).service(service).path("healthcheck");
+            if (toNacos3 && !health.equals(model.service(service).path("healthcheck"))) {
+                changes.noteHealthCheck();
+            }
         }
         return changes.write(saved(), "");
     }

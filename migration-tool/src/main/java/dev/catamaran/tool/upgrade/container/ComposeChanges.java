@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.upgrade.file.YamlText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ public final class ComposeChanges {
 
     private final ObjectNode root = JsonMapper.shared().createObjectNode();
     private final StringBuilder secrets = new StringBuilder();
+    private String remark = "";
 
     /**
      * Adds what changes in one service.
@@ -61,6 +63,13 @@ public final class ComposeChanges {
                 });
     }
 
+    /** A health check may hold a secret, so its change is only described. */
+    public void noteHealthCheck() {
+        remark =
+                " Also change the healthcheck: Nacos 3.x answers it at another path, which docker"
+                        + " inspect shows.";
+    }
+
     private String shown(String service, String variable, String value) {
         if (!variable.matches(".*(PASSWORD|TOKEN|IDENTITY_VALUE)")
                 && !HOLDS_SECRET.matcher(value).find()) {
@@ -78,6 +87,7 @@ public final class ComposeChanges {
                 "# What the upgrade has changed. It holds no secret.\n" + YamlText.of(root));
         saved.write(prefix + SECRETS, secrets.toString());
         return "To keep your own Compose file, merge %s into it, and append %s to its .env."
-                .formatted(saved.folder().resolve(prefix + FILE), prefix + SECRETS);
+                        .formatted(saved.folder().resolve(prefix + FILE), prefix + SECRETS)
+                + remark;
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,5 +74,10 @@ public interface ContainerShell {
         } catch (IOException noSuchProgram) {
             return "C.UTF-8";
         }
+    }
+
+    /** The text of its Nacos's schema file; empty if it has none. */
+    default String nacosSchema() throws IOException, InterruptedException {
+        return text("[ ! -f %1$s ] || cat %1$s".formatted(HOME + "/" + SchemaAddition.FILE));
     }
 }

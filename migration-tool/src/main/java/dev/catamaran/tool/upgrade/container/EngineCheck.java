@@ -1,6 +1,9 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.EngineDeployment;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -15,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +149,7 @@ public abstract class EngineCheck {
         // a faulty reading must not replace the one that the members were started from
         if (findings.isEmpty() && ContainerSettings.areSound(settings.values())) {
             save(platform.saved);
+            consoles(platform, cluster, target.orElseThrow());
             String locale = engines.get(0).shellIn(deployment.nacos2Image()).utf8Locale();
             Optional<String> seed = platform.saved.secretSeed(toNacos3);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
@@ -163,6 +168,49 @@ public abstract class EngineCheck {
         return new CheckResult(findings, notes)
                 .and(judged)
                 .and(CheckResult.ofReleases(images.map(ReleaseImages::versions).orElse(List.of())));
+    }
+
+    /** Finds a port for the console of each server that crosses to Nacos 3.x. */
+    private void consoles(EnginePlatform platform, ClusterState cluster, String target)
+            throws IOException, InterruptedException {
+        Map<DockerEngine, Set<Integer>> chosen = new HashMap<>();
+        for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
+            String address = node.getKey();
+            List<String> entries = List.of();
+            if (NacosReleases.isNacos3(NacosReleases.version(target))
+                    && !cluster.node(address).runs(Software.NACOS_3)) {
+                DockerEngine engine = platform.engine(address);
+                Set<Integer> taken = chosen.computeIfAbsent(engine, any -> new HashSet<>());
+                taken.addAll(engine.usedPorts());
+                taken.addAll(ConsolePorts.publishedBy(engine.containers()));
+                NacosProperties properties = node.getValue().process().properties();
+                int console = Nacos3Settings.consolePort(properties);
+                Container container = platform.existing(address);
+                if (container.usesHostNetwork() && !taken.add(console)) {
+                    add(
+                            address,
+                            "port-taken",
+                            "the console of Nacos 3.x needs port %d of its machine, which is not free"
+                                    .formatted(console),
+                            "free it, or set nacos.console.port in the server's settings");
+                }
+                entries =
+                        ConsolePorts.choose(
+                                container,
+                                properties
+                                        .get("server.port")
+                                        .map(Integer::parseInt)
+                                        .orElse(Member.DEFAULT_PORT),
+                                console,
+                                taken);
+                entries.forEach(
+                        entry ->
+                                notes.add(
+                                        "%s: the console will be published as %s."
+                                                .formatted(address, entry)));
+            }
+            ConsolePorts.save(platform.saved, platform.name(address), entries);
+        }
     }
 
     private CheckResult database(EnginePlatform platform, String version)

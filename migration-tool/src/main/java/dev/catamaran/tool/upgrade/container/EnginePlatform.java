@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
@@ -32,12 +33,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ public abstract class EnginePlatform implements ServerControl {
     protected final SavedFiles saved;
     private final EngineDeployment deployment;
     private final ContainerAddresses addresses;
-    private final Set<String> provedTrials = new HashSet<>();
+    private final Set<String> provedTrials = ConcurrentHashMap.newKeySet();
     private @Nullable ReleaseImages releases;
 
     /** From now on, this process resolves the members' names by these addresses. */
@@ -387,5 +388,41 @@ public abstract class EnginePlatform implements ServerControl {
     @Override
     public void requireWayBack(String release) throws IOException {
         saved.settings(name(file.addresses().get(0)));
+    }
+
+    @Override
+    public String releaseIn(String image) throws IOException, InterruptedException {
+        for (String address : file.addresses()) {
+            if (engine(address).imageId(image).isEmpty()) {
+                throw new IOException(engine(address) + " lacks " + image);
+            }
+        }
+        return engine(file.addresses().get(0)).shellIn(image).nacosVersion();
+    }
+
+    @Override
+    public String targetSchema() throws IOException, InterruptedException {
+        return engine(file.addresses().get(0)).shellIn(deployment.nacos2Image()).nacosSchema();
+    }
+
+    @Override
+    public Optional<String> targetRelease() {
+        try {
+            return existing(file.addresses().get(0)).imageName().equals(deployment.nacos2Image())
+                    ? Optional.of(target())
+                    : Optional.empty();
+        } catch (IOException unknown) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    protected boolean targetsNacos3() throws IOException {
+        return saved.settings(name(file.addresses().get(0)))
+                .nacos2()
+                .getOrDefault("SPRING_APPLICATION_JSON", "")
+                .contains(Nacos3Settings.PORT);
     }
 }

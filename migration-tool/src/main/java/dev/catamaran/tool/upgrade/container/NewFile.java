@@ -31,9 +31,15 @@ public record NewFile(String text, List<String> nodes) {
      */
     public static NewFile of(Source source, List<Finding> earlier)
             throws StepFailedException, InterruptedException {
+        return of(source, earlier, "");
+    }
+
+    /** The same with further lines at its end. */
+    public static NewFile of(Source source, List<Finding> earlier, String more)
+            throws StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>(earlier);
         try {
-            String text = source.text(findings);
+            String text = source.text(findings) + more;
             if (findings.isEmpty()) {
                 return new NewFile(text, UpgradeFileReader.parse("the new file", text).addresses());
             }
@@ -42,7 +48,10 @@ public record NewFile(String text, List<String> nodes) {
         } catch (InvalidFileException e) {
             findings.add(
                     new Finding(
-                            "", "unsupported", String.valueOf(e.getMessage()), Finding.OTHER_WAYS));
+                            "",
+                            "unsupported",
+                            String.valueOf(e.getMessage()),
+                            more.isEmpty() ? Finding.OTHER_WAYS : "leave out --then"));
         }
         throw StepFailedException.of("no file was written", findings);
     }

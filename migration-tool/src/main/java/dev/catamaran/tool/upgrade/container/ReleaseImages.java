@@ -38,7 +38,9 @@ public record ReleaseImages(Map<String, String> releases) {
     /** What to do about an image that cannot be used. */
     public static String remedy(Way way) {
         return way == Way.STAGED
-                ? "name an image of Nacos " + UpgradePolicy.STAGED_TARGETS
+                ? "name an image of Nacos "
+                        + UpgradePolicy.STAGED_TARGETS
+                        + ". Nacos 3.x can follow it with --then"
                 : "name an image of Nacos";
     }
 

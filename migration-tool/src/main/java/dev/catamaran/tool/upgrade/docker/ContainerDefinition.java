@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.docker;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.platform.Resources;
@@ -45,6 +46,23 @@ record ContainerDefinition(
 
     ContainerDefinition with(List<String> more) {
         return new ContainerDefinition(name, image, join(options, more), variables, networks);
+    }
+
+    /** Publishes the console, and moves a health check to the route of Nacos 3.x. */
+    ContainerDefinition forNacos3(List<String> consolePorts) {
+        return new ContainerDefinition(
+                        name,
+                        image,
+                        options.stream()
+                                .map(
+                                        one ->
+                                                one.startsWith("--health-cmd=")
+                                                        ? ServerApi.healthPathOn3x(one)
+                                                        : one)
+                                .toList(),
+                        variables,
+                        networks)
+                .with(consolePorts.stream().map(port -> "--publish=" + port).toList());
     }
 
     /** Lays variables over its own. */

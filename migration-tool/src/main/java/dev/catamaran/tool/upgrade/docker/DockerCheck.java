@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -82,6 +83,24 @@ final class DockerCheck extends EngineCheck {
                         ? container.addresses().stream().findFirst().orElse(member.host())
                         : member.host());
         findings.addAll(obstacles(member, container, engine.containers()));
+        engine.ask(
+                        List.of(
+                                "sh",
+                                "-c",
+                                Resources.text("docker/units.sh"),
+                                "units",
+                                container.name()))
+                .lines()
+                .forEach(
+                        unit ->
+                                add(
+                                        address,
+                                        "supervisor",
+                                        "the unit %s would start the old release again"
+                                                .formatted(unit),
+                                        "one server at a time, disable that unit, and run the"
+                                                + " container with --restart=unless-stopped. Or "
+                                                + Finding.OTHER_WAYS));
         Set<Integer> used = engine.usedPorts();
         for (String entry : addedPorts(address, container)) {
             int port = Integer.parseInt(entry.replaceFirst("(.*:|)(\\d+):\\d+", "$2"));

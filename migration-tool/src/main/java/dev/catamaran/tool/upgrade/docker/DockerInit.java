@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.docker;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the containers of a server or cluster, and writes their upgrade file.
@@ -257,10 +257,5 @@ public record DockerInit(
                         .formatted(quoted(image), quoted(nacos2Image), config, list)
                 + new DockerCheck(hosts, via)
                         .forNewFile(List.copyOf(locations.keySet()), companion, via, findings);
-    }
-
-    /** A JSON string is a YAML string. */
-    private static String quoted(Object value) {
-        return JsonMapper.shared().writeValueAsString(value.toString());
     }
 }

@@ -8,6 +8,7 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
+import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerAddresses;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
@@ -167,7 +168,8 @@ public final class DockerPlatform extends EnginePlatform {
     }
 
     private ContainerDefinition nacos(String address, String image) throws IOException {
-        return original(address).successor(image, settings(address).nacos2());
+        ContainerDefinition next = original(address).successor(image, settings(address).nacos2());
+        return targetsNacos3() ? next.forNacos3(ConsolePorts.saved(saved, name(address))) : next;
     }
 
     private void createOriginal(Request request)
@@ -371,8 +373,11 @@ public final class DockerPlatform extends EnginePlatform {
                     now.image(),
                     original.definition().variables(),
                     now.variables(),
-                    original.addedPorts(),
+                    join(original.addedPorts(), ConsolePorts.saved(saved, name(address))),
                     original.driversVolume());
+            if (!now.values("--health-cmd").equals(original.definition().values("--health-cmd"))) {
+                changes.noteHealthCheck();
+            }
             return changes.write(saved, name(address) + ".")
                     + " Until then, Compose may start the old release again.";
         }
@@ -383,5 +388,10 @@ public final class DockerPlatform extends EnginePlatform {
             line = "sh " + Bash.quoted(saved.folder().resolve(name(address) + ".sh").toString());
         }
         return "to make its container again, use this in place of your old line: " + line;
+    }
+
+    @Override
+    public boolean hasSeparateMachines() {
+        return hosts.engines().size() == file.nodes().size();
     }
 }

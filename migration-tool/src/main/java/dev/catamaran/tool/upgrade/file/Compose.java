@@ -84,4 +84,9 @@ public record Compose(
     public String service(String address) {
         return services.getOrDefault(address, Member.parse(address).orElseThrow().host());
     }
+
+    @Override
+    public Deployment withTarget(String target) {
+        return new Compose(project, files, dir, image, target, services);
+    }
 }

@@ -11,4 +11,7 @@ public sealed interface Deployment permits Hosts, EngineDeployment, Kubernetes {
 
     /** The programs that the driver's machine needs. */
     List<String> programs();
+
+    /** The same with another archive or image as its target. */
+    Deployment withTarget(String target);
 }

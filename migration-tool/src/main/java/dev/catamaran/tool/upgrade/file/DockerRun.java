@@ -74,4 +74,9 @@ public record DockerRun(
                 .distinct()
                 .toList();
     }
+
+    @Override
+    public Deployment withTarget(String target) {
+        return new DockerRun(dir, image, target, sshConfig, containers);
+    }
 }

@@ -76,4 +76,9 @@ public record Hosts(
     public Set<CommandName> idleCommands() {
         return Set.of(CommandName.HAND_BACK);
     }
+
+    @Override
+    public Deployment withTarget(String target) {
+        return new Hosts(target, sshConfig, machines, inPlace);
+    }
 }

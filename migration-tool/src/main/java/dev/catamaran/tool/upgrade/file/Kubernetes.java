@@ -113,4 +113,19 @@ public record Kubernetes(
     public List<String> programs() {
         return List.of();
     }
+
+    @Override
+    public Deployment withTarget(String target) {
+        return new Kubernetes(
+                context,
+                namespace,
+                workload,
+                isDeployment,
+                container,
+                storageClass,
+                storageSize,
+                dir,
+                image,
+                target);
+    }
 }

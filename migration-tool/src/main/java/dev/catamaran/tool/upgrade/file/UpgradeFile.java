@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * @param deployment empty for the platform {@code commands}, the only one with more than hooks
  * @param via for the rolling way, the archives or images of the releases before the target
  * @param packetFilter whether the driver may keep clients away from a server by a packet filter
+ * @param then the archive or image of a Nacos 3.x to which a second job rolls on
+ * @param rateLimit the most calls per second to one server
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -28,7 +30,10 @@ public record UpgradeFile(
         Optional<Deployment> deployment,
         Way way,
         List<String> via,
-        boolean packetFilter) {
+        boolean packetFilter,
+        Optional<String> then,
+        int rateLimit) {
+    public static final int DEFAULT_RATE_LIMIT = 500;
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
     static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{([a-z][a-z0-9_-]*)}");
@@ -85,7 +90,9 @@ public record UpgradeFile(
                 Optional.empty(),
                 Way.STAGED,
                 List.of(),
-                false);
+                false,
+                Optional.empty(),
+                DEFAULT_RATE_LIMIT);
     }
 
     /** Whether the servers serve configuration, which the driver then probes too. */
@@ -146,5 +153,25 @@ public record UpgradeFile(
                         found ->
                                 Matcher.quoteReplacement(
                                         values.getOrDefault(found.group(1), found.group())));
+    }
+
+    /** The file of the second job, if there is one. */
+    public Optional<UpgradeFile> onward() {
+        return then.map(
+                target ->
+                        new UpgradeFile(
+                                nodes,
+                                Optional.empty(),
+                                contextPath,
+                                times,
+                                allowedMissing,
+                                commands,
+                                undoesHarm,
+                                deployment.map(one -> one.withTarget(target)),
+                                Way.ROLLING,
+                                List.of(),
+                                packetFilter,
+                                Optional.empty(),
+                                rateLimit));
     }
 }

@@ -34,6 +34,8 @@ public final class UpgradeFileReader {
                     "nodes",
                     "way",
                     "via",
+                    "then",
+                    "rate-limit",
                     "companion",
                     "context-path",
                     "soak",
@@ -150,7 +152,44 @@ public final class UpgradeFileReader {
                 deployment,
                 way,
                 via(keys.get("via"), deployment),
-                packetFilter(keys.get("packet-filter"), deployment));
+                packetFilter(keys.get("packet-filter"), deployment),
+                then(keys.get("then"), way, deployment),
+                rateLimit(keys.get("rate-limit")));
+    }
+
+    /** Below 100, the watcher could not read its sample in time, and would report harm. */
+    private static int rateLimit(@Nullable YamlValue value) throws InvalidFileException {
+        return value == null
+                ? UpgradeFile.DEFAULT_RATE_LIMIT
+                : Integer.parseInt(
+                        Compose.text(
+                                value, "[1-9]\\d{2,4}", "the calls per second, from 100 to 99999"));
+    }
+
+    private static Optional<String> then(
+            @Nullable YamlValue value, Way way, Optional<Deployment> deployment)
+            throws InvalidFileException {
+        if (value == null) {
+            return Optional.empty();
+        }
+        if (way == Way.SINGLE) {
+            throw value.wrong(
+                    "a single server goes straight to Nacos 3.x. Name that as the target, without"
+                            + " then.");
+        }
+        if (deployment.filter(one -> !(one instanceof Hosts hosts) || hosts.inPlace()).isEmpty()) {
+            throw value.wrong(
+                    "a second job needs containers, or hosts with layout: in-place. Leave out then,"
+                            + " and write another file once this upgrade has ended.");
+        }
+        return Optional.of(release(value, deployment));
+    }
+
+    private static String release(YamlValue value, Optional<Deployment> deployment)
+            throws InvalidFileException {
+        return deployment.orElse(null) instanceof Hosts
+                ? Compose.text(value, Compose.PATH, "the path of an archive")
+                : Compose.text(value, Compose.IMAGE, "an image, as NAME:TAG");
     }
 
     private static boolean packetFilter(@Nullable YamlValue value, Optional<Deployment> deployment)
@@ -192,12 +231,9 @@ public final class UpgradeFileReader {
             throws InvalidFileException {
         List<String> via = new ArrayList<>();
         if (value != null && !value.isEmpty()) {
-            boolean archives = deployment.orElse(null) instanceof Hosts;
+
             for (YamlValue item : value.list("a list of archives or images")) {
-                via.add(
-                        archives
-                                ? Compose.text(item, Compose.PATH, "the path of an archive")
-                                : Compose.text(item, Compose.IMAGE, "an image, as NAME:TAG"));
+                via.add(release(item, deployment));
             }
         }
         return List.copyOf(via);

@@ -186,9 +186,9 @@ final class HostFindings {
                             address,
                             "container",
                             "Nacos runs in a container",
-                            "use catamaran upgrade init with --image and --nacos2-image in place of"
-                                + " --nacos2. For a pod, also give --statefulset or --deployment in"
-                                + " place of --member and --ssh"));
+                            "use catamaran upgrade init with --image and --to-image in place of"
+                                    + " --to. For a pod, also give --statefulset or --deployment in"
+                                    + " place of --member and --ssh"));
         }
         if (facts.text("unit").equals(Hosts.NONE)
                 && !NO_SUPERVISOR.contains(facts.text("parent"))) {

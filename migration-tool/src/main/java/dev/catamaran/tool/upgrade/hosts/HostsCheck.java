@@ -81,12 +81,12 @@ record HostsCheck(
                                         node.host(), facts, node.hasCompanion(), heapMb)));
         log.accept("  checking the ports between the nodes");
         findings.addAll(PortsCheck.run(reached, cluster));
-        if (target.map(NacosReleases::version).filter(NacosReleases::isNacos3).isPresent()) {
+        boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
+        if (toNacos3) {
             reached.forEach(
                     (node, facts) ->
                             HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));
         }
-        boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
         if (toNacos3 && findings.isEmpty()) {
             shareSecretSeed().ifPresent(findings::add);
         }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
+
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Example;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Looks at each server's host over ssh, and writes the upgrade file. It changes nothing there.
@@ -143,10 +144,5 @@ public record HostsInit(
                                         + "-"
                                         + release),
                         heap);
-    }
-
-    /** A JSON string is a YAML string. */
-    private static String quoted(Object value) {
-        return JsonMapper.shared().writeValueAsString(value.toString());
     }
 }

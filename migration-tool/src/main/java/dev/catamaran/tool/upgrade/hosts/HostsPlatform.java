@@ -90,8 +90,22 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public String target() throws IOException {
-        return Nacos2Archive.release(archive(), false, new ArrayList<>())
-                .orElseThrow(() -> new IOException(archive() + " cannot be read. Put it back"));
+        return releaseIn(hosts.nacos2Archive());
+    }
+
+    @Override
+    public String releaseIn(String artifact) throws IOException {
+        Path archive = context.directory().resolve(artifact);
+        return Nacos2Archive.release(archive, false, new ArrayList<>())
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        archive + " is missing, or is no whole archive of Nacos"));
+    }
+
+    @Override
+    public String targetSchema() throws IOException {
+        return Nacos2Archive.schema(archive());
     }
 
     @Override
@@ -292,5 +306,11 @@ public final class HostsPlatform implements ServerControl {
         if (output.exitCode() != 0) {
             throw new IOException(output.error());
         }
+    }
+
+    @Override
+    public boolean hasSeparateMachines() {
+        return hosts.machines().stream().map(Hosts.Host::ip).distinct().count()
+                == file.nodes().size();
     }
 }

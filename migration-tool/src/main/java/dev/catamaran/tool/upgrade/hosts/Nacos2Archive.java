@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,10 +50,12 @@ final class Nacos2Archive {
                         "nacos2-archive",
                         archive + " " + fault,
                         "name nacos-server-VERSION.tar.gz%s, as it was downloaded"
-                                .formatted(
-                                        staged
-                                                ? " of Nacos " + UpgradePolicy.STAGED_TARGETS
-                                                : "")));
+                                        .formatted(
+                                                staged
+                                                        ? " of Nacos "
+                                                                + UpgradePolicy.STAGED_TARGETS
+                                                        : "")
+                                + (staged ? ". Nacos 3.x can follow it with --then" : "")));
         return Optional.empty();
     }
 
@@ -78,5 +82,18 @@ final class Nacos2Archive {
             Files.deleteIfExists(jar);
         }
         return version;
+    }
+
+    /** The text of its schema file; empty if it has none. */
+    static String schema(Path archive) throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
+            TarReader tar = new TarReader(in);
+            for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
+                if (name.get().endsWith("/" + SchemaAddition.FILE)) {
+                    return SavedText.decode(tar.readNBytes(1 << 20));
+                }
+            }
+            return "";
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.platform.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -53,7 +54,7 @@ record DriverJob(PodTemplates templates) {
      *
      * @param services those that lead to the servers
      */
-    List<JsonNode> rights(List<String> services) {
+    List<JsonNode> rights(List<String> services, Optional<String> then) {
         ObjectNames names = templates.names();
         List<String> servers = names.pods(templates.workload().replicas());
         List<String> helpers = List.of(names.trial(), names.probe());
@@ -84,6 +85,14 @@ record DriverJob(PodTemplates templates) {
                         names.settingsOf(templates.target().nacos2Image()),
                         names.companion(),
                         names.trial()));
+        then.ifPresent(
+                image ->
+                        allow(
+                                rules,
+                                Kind.SECRET,
+                                "",
+                                "create patch delete",
+                                List.of(names.settingsOf(image))));
         allow(rules, Kind.STATEFUL_SET, "", own, List.of(names.companion()));
         allow(rules, Kind.SERVICE, "", own, List.of(names.companion()));
         allow(rules, Kind.DISRUPTION_BUDGET, "", own, List.of(name(), names.companion()));

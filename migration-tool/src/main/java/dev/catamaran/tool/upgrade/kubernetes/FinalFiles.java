@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.container.YamlText;
+import dev.catamaran.tool.upgrade.file.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

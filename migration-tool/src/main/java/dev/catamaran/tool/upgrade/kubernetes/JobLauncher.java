@@ -187,7 +187,8 @@ public final class JobLauncher {
                         job.rights(
                                 workload.ownServices(kubectl.list(Kind.SERVICE)).stream()
                                         .map(Json::name)
-                                        .toList()));
+                                        .toList(),
+                                file.then()));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused

@@ -3,8 +3,10 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
@@ -141,16 +143,9 @@ public final class KubernetesPlatform implements ServerControl {
                             with.settings(),
                             saved.isPresent()
                                     ? saved.get()
-                                    : with.helpers()
-                                            .withProbe(
-                                                    with.set()
-                                                            .templates()
-                                                            .probe(
-                                                                    with.pods().all().get(0).node(),
-                                                                    images),
-                                                    probe ->
-                                                            with.helpers()
-                                                                    .releases(probe, images)));
+                                    : probe(
+                                            images,
+                                            probe -> with.helpers().releases(probe, images)));
         }
         return swap;
     }
@@ -332,6 +327,23 @@ public final class KubernetesPlatform implements ServerControl {
     private void handBack(Parts with, PodSwap swaps) throws IOException, InterruptedException {
         Pod pod = with.pods().all().get(0);
         String image = pod.image(target.container());
+        ProcessSettings old = with.settings().process();
+        if (swaps.releaseOf(pod)
+                .filter(
+                        release ->
+                                NacosReleases.renamesDefaultNamespace(
+                                        NacosReleases.version(old.version()),
+                                        NacosReleases.version(release)))
+                .isPresent()) {
+            try {
+                with.set().openConsole(Nacos3Settings.consolePort(old.properties()));
+            } catch (IOException e) {
+                // a quota of node ports, say, must not keep the pods in the driver's hands
+                log.accept(
+                        "  warning: add the console's port to your Services yourself: "
+                                + e.getMessage());
+            }
+        }
         release(
                 with,
                 swaps.releaseOf(pod)
@@ -466,5 +478,26 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public void requireWayBack(String release) throws IOException {
         parts();
+    }
+
+    private <T> T probe(List<String> images, HelperPods.ProbeReader<T> reader)
+            throws IOException, InterruptedException {
+        return parts().helpers()
+                .withProbe(
+                        parts().set().templates().probe(parts().pods().all().get(0).node(), images),
+                        reader);
+    }
+
+    @Override
+    public String releaseIn(String image) throws IOException, InterruptedException {
+        return probe(List.of(image), probe -> parts().helpers().releases(probe, List.of(image)))
+                .target();
+    }
+
+    @Override
+    public String targetSchema() throws IOException, InterruptedException {
+        return probe(
+                List.of(target.nacos2Image()),
+                probe -> api().shell(probe.name(), "nacos-0").nacosSchema());
     }
 }

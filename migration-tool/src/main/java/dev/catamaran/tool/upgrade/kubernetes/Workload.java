@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -210,6 +211,40 @@ record Workload(JsonNode json, String container) {
             patch.add(add("/spec/ports/" + index + "/name", "http"));
         }
         return patch.addAll(added);
+    }
+
+    /**
+     * The JSON Patch that opens the console of Nacos 3.x in a Service that led to the earlier
+     * console.
+     */
+    ArrayNode consolePatch(JsonNode service, int httpPort, int consolePort) {
+        ArrayNode patch = Json.object().arrayNode();
+        List<JsonNode> ports = Json.list(service, "/spec/ports");
+        List<Integer> targets = ports.stream().map(this::target).toList();
+        if (targets.contains(httpPort) && !targets.contains(consolePort)) {
+            int free =
+                    IntStream.iterate(consolePort, port -> port + 1)
+                            .filter(
+                                    port ->
+                                            ports.stream()
+                                                    .noneMatch(
+                                                            one ->
+                                                                    one.path("port").asInt()
+                                                                            == port))
+                            .findFirst()
+                            .orElseThrow();
+            patch.add(
+                    add(
+                            "/spec/ports/-",
+                            Map.of(
+                                    "name",
+                                    "console-" + free,
+                                    "port",
+                                    free,
+                                    "targetPort",
+                                    consolePort)));
+        }
+        return patch;
     }
 
     private int target(JsonNode port) {

@@ -52,6 +52,15 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         }
     }
 
+    void openConsole(int port) throws IOException, InterruptedException {
+        for (JsonNode service : workload().ownServices(api.list(Kind.SERVICE))) {
+            JsonNode patch = workload().consolePatch(service, templates.port(), port);
+            if (!patch.isEmpty()) {
+                api.patch(Kind.SERVICE, Json.name(service), patch, false);
+            }
+        }
+    }
+
     /** From now on, a new pod comes from this template. */
     void use(PodTemplates.WithSecret next, String secretName)
             throws IOException, InterruptedException {

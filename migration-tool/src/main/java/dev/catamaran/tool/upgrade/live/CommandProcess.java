@@ -8,13 +8,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,6 +40,9 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
             new CommandProcess(Path.of(""), Path.of(""), Duration.ofMinutes(5));
 
     private static final int TAIL_BYTES = 2_000;
+
+    /** The processes that a thread of this driver waits for, which are no orphans. */
+    private static final Set<Long> AWAITED = ConcurrentHashMap.newKeySet();
 
     /** What a process gets on standard input. */
     public interface Input {
@@ -152,13 +160,22 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         try {
             Process process = start(new ProcessBuilder(command).redirectError(err.toFile()), input);
             // ends the copying below, which has no timeout of its own
-            process.onExit()
-                    .completeOnTimeout(process, limit.toSeconds(), TimeUnit.SECONDS)
-                    .thenAccept(late -> late.toHandle().destroyForcibly());
+            CompletableFuture<Boolean> inTime =
+                    process.onExit()
+                            .thenApply(any -> true)
+                            .completeOnTimeout(false, limit.toSeconds(), TimeUnit.SECONDS);
+            CompletableFuture<Void> ended = inTime.thenRun(process.toHandle()::destroyForcibly);
             try (InputStream in = process.getInputStream()) {
                 in.transferTo(out);
             }
-            return new Output(process.waitFor(), "", SavedText.decode(Files.readAllBytes(err)));
+            process.waitFor();
+            ended.join();
+            if (!inTime.join()) {
+                throw new IOException(
+                        "%s did not end within %d s (timeouts.command). See whether its engine or host still answers"
+                                .formatted(command.get(0), limit.toSeconds()));
+            }
+            return new Output(process.exitValue(), "", SavedText.decode(Files.readAllBytes(err)));
         } finally {
             Files.delete(err);
         }
@@ -194,10 +211,18 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
                 StandardOpenOption.APPEND);
         long offset = Files.size(log);
         Process process = start(builder, input);
-        Files.writeString(pidFile(), identity(process.toHandle()));
+        Path pidFile = folder.resolve("command-" + process.pid() + ".pid");
+        AWAITED.add(process.pid());
+        Files.writeString(pidFile, identity(process.toHandle()));
         long seconds = limit.toSeconds();
         String failure = "";
-        if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+        boolean ended;
+        try {
+            ended = process.waitFor(seconds, TimeUnit.SECONDS);
+        } finally {
+            AWAITED.remove(process.pid());
+        }
+        if (!ended) {
             List<ProcessHandle> children = process.descendants().toList();
             process.destroyForcibly().waitFor();
             children.forEach(ProcessHandle::destroyForcibly);
@@ -209,7 +234,7 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         } else if (process.exitValue() != 0) {
             failure = "ended with exit code " + process.exitValue();
         }
-        Files.delete(pidFile());
+        Files.delete(pidFile);
         if (!failure.isEmpty()) {
             throw new StepFailedException.CommandFailed(
                     "%s (%s) %s. Its output, all in %s:\n%s"
@@ -238,10 +263,6 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
                 .collect(Collectors.joining("\n"));
     }
 
-    private Path pidFile() {
-        return folder.resolve("command.pid");
-    }
-
     /** The start time tells the process from a later one with the same id. */
     private static String identity(ProcessHandle process) {
         return process.pid()
@@ -252,13 +273,26 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
     /** A command outlives a killed driver, and must not run beside its own repetition. */
     private void awaitCommandOfKilledDriver()
             throws IOException, StepFailedException, InterruptedException {
-        String noted = Files.exists(pidFile()) ? Files.readString(pidFile()) : "";
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Files.createDirectories(folder), "command*.pid")) {
+            for (Path file : files) {
+                try {
+                    awaitOrphan(Files.readString(file));
+                } catch (NoSuchFileException ended) {
+                    // a command that ran beside this one has just removed it
+                }
+            }
+        }
+    }
+
+    private void awaitOrphan(String noted) throws StepFailedException, InterruptedException {
         if (!noted.matches("\\d{1,18} \\d{1,18}")) {
             return;
         }
         String[] parts = noted.split(" ", -1);
         Optional<ProcessHandle> orphan =
                 ProcessHandle.of(Long.parseLong(parts[0]))
+                        .filter(process -> !AWAITED.contains(process.pid()))
                         .filter(process -> startedNear(process, Long.parseLong(parts[1])));
         if (orphan.isPresent()) {
             try {

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.Order;
@@ -14,6 +16,7 @@ import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.SwapClient;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -23,12 +26,14 @@ import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A running cluster, reached over HTTP. Used by one thread, and {@link #observe} by another. */
@@ -53,7 +58,8 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private final Credentials credentials;
     private final String adminToken;
     private final Map<String, NodeReader> nodes = new ConcurrentHashMap<>();
-    private final Set<String> namespaces = new HashSet<>();
+    private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
+    private final int callsPerSecond;
     private final ClusterSampler sampler = new ClusterSampler(this::connect);
 
     /**
@@ -62,6 +68,16 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
      * @param adminToken for the members' admin API; empty to use the login there too
      */
     public HttpCluster(String contextPath, Credentials credentials, String adminToken) {
+        this(contextPath, credentials, adminToken, UpgradeFile.DEFAULT_RATE_LIMIT);
+    }
+
+    /**
+     * The same with a limit for each server. The watcher has a budget of its own, so that no gate
+     * delays it.
+     */
+    public HttpCluster(
+            String contextPath, Credentials credentials, String adminToken, int callsPerSecond) {
+        this.callsPerSecond = callsPerSecond;
         this.contextPath = contextPath;
         this.credentials = credentials;
         this.adminToken = adminToken;
@@ -74,6 +90,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private NodeReader connect(String address) {
         ServerAddress url = new ServerAddress("http://" + address, contextPath);
         LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
+        server.limitRate(callsPerSecond);
         return new NodeReader(
                 address,
                 new LiveServer(url, Credentials.NONE, PATIENCE),
@@ -128,9 +145,37 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public Inventory inventory(String address) throws IOException {
+        return inventory(address, key -> true);
+    }
+
+    private Inventory inventory(String address, Predicate<ServiceKey> wanted) throws IOException {
         return at(
                 address,
-                node -> InventoryReader.read(node.server(), namespaces, sampler::sampleFrom));
+                node ->
+                        InventoryReader.read(
+                                node.server(), namespaces, wanted, sampler::sampleFrom));
+    }
+
+    @Override
+    public SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
+        return readAtOnce(addresses, key -> true);
+    }
+
+    @Override
+    public SortedMap<String, Inventory> inventories(
+            List<String> addresses, Set<ServiceKey> services) throws IOException {
+        return readAtOnce(addresses, services::contains);
+    }
+
+    private SortedMap<String, Inventory> readAtOnce(
+            List<String> addresses, Predicate<ServiceKey> wanted) throws IOException {
+        List<Inventory> read =
+                Parallel.map(addresses, addresses.size(), address -> inventory(address, wanted));
+        SortedMap<String, Inventory> reading = new TreeMap<>();
+        for (int i = 0; i < read.size(); i++) {
+            reading.put(addresses.get(i), read.get(i));
+        }
+        return reading;
     }
 
     @Override

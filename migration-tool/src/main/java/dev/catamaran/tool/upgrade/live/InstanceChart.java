@@ -24,7 +24,7 @@ final class InstanceChart {
         int widestGap =
                 samples.stream().mapToInt(one -> one.live() - one.visible()).max().orElse(0);
         return """
-        <h2>Ephemeral instances</h2>
+        <details><summary>Ephemeral instances</summary>
         <p class="note">Blue: those that any node lists as healthy. Red: those at the node that lists
         the fewest, where that is less; at worst it lacked %d. Of up to 200 services.</p>
         <svg viewBox="-50 -10 1000 185" role="img" aria-label="live and visible instances over time">
@@ -32,7 +32,7 @@ final class InstanceChart {
         <path d="%s" fill="none" stroke="#c9372c" stroke-width="1.5"/>
         <path d="%s" fill="none" stroke="#2563b8" stroke-width="2"/>
         <g fill="#5a6675"><text y="168">%s</text><g text-anchor="end"><text x="%d" y="168">%s</text>
-        <text x="-6" y="4">%d</text><text x="-6" y="154">0</text></g></g></svg>
+        <text x="-6" y="4">%d</text><text x="-6" y="154">0</text></g></g></svg></details>
         """
                 .formatted(
                         widestGap,

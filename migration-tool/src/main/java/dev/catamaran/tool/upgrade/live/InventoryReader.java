@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads a server's persistent records, and the ephemeral instances that it lists to clients. */
@@ -34,27 +35,28 @@ final class InventoryReader {
      * @param listed takes the keys of all its services
      */
     static Inventory read(
-            LiveServer server, Set<String> namespaces, Consumer<List<ServiceKey>> listed)
+            LiveServer server,
+            Set<String> namespaces,
+            Predicate<ServiceKey> wanted,
+            Consumer<List<ServiceKey>> listed)
             throws IOException {
         LiveRegistry registry = LiveRegistry.connect(server, namespaces, PARALLEL);
         List<InstanceRecord> registered = new ArrayList<>();
         RegistryTable records =
-                RegistryTable.of(
-                        registry.readWithEphemeral(registered::add).entries().values().stream()
-                                .filter(entry -> !isCanary(entry.key()))
-                                .toList());
+                registry.readWithEphemeral(wanted.and(key -> !isCanary(key)), registered::add);
         List<ServiceKey> services =
                 registry.serviceKeys().stream().filter(key -> !isCanary(key)).toList();
         services.forEach(key -> namespaces.add(key.namespace()));
         listed.accept(services);
-        List<InstanceRecord> instances = instances(server, registry.kind(), services);
+        List<InstanceRecord> instances =
+                instances(server, registry.kind(), services.stream().filter(wanted).toList());
         Set<String> overLimits = new HashSet<>();
         for (InstanceRecord instance : instances) {
             InstanceKey key = instance.key();
             ParameterCheck.refusal(key.service(), key.cluster(), key.ip(), instance.metadata())
                     .ifPresent(why -> overLimits.add(key.toString()));
         }
-        registered.removeIf(instance -> isCanary(instance.service()));
+
         return new Inventory(
                 records,
                 registry.kind().hidesEmptyClusters(),

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -182,6 +183,15 @@ record JournalStore(
         // the line break comes first, so that a line that a kill tore off spoils no other
         try (OutputStream out = new FileOutputStream(folder.resolve(TIMELINE).toFile(), true)) {
             out.write(("\n" + JSON.writeValueAsString(event)).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    @Override
+    public void log(String line) {
+        try (OutputStream out = new FileOutputStream(folder.resolve("driver.log").toFile(), true)) {
+            out.write((Instant.now() + " " + line + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException unwritable) {
+            // the next save of the progress reports that
         }
     }
 

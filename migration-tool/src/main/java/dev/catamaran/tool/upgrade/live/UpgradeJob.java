@@ -54,7 +54,11 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
      * @param harm what the watcher took for harm, in any run of the job
      */
     public record Ending(
-            String job, Driver.Result result, Optional<Path> report, List<String> harm) {}
+            String job,
+            Driver.Result result,
+            Optional<Path> report,
+            List<String> harm,
+            List<String> summary) {}
 
     /**
      * This cluster's unfinished job.
@@ -75,6 +79,13 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
             throw held(job.get());
         }
         return job;
+    }
+
+    /** The release that a job leads to; an empty text in the staged way. */
+    public static Optional<String> target(Optional<Job> job) throws IOException {
+        return job.isEmpty()
+                ? Optional.empty()
+                : JournalStore.progress(job.get(), folder(job.get())).map(JobProgress::target);
     }
 
     private static StepFailedException held(Job job) {
@@ -170,7 +181,7 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                                 ? List.of()
                                 : platform.inspector()
                                         .leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
-        return new Ending(id, result, write(report, folder), report.harm());
+        return new Ending(id, result, write(report, folder), report.harm(), report.summary());
     }
 
     private static Path folder(Job job) {

@@ -44,7 +44,9 @@ public record UpgradeReport(
             td:last-child{white-space:pre-wrap;min-width:20em}th{background:#f5f7fa}
             .note{color:#5a6675}.harm td,.stop td{background:#fbe3e1}
             .disturbance td,.undo td{background:#fdf3dd}.pending td{color:#5a6675}
-            svg{width:100%;height:auto;font-size:12px}
+            svg{width:100%;height:auto;font-size:12px}.lanes{min-width:50em;margin-top:1em}
+            summary{cursor:pointer;font-weight:600;margin:.8em 0}li,dd{overflow-wrap:anywhere}
+            dl{display:grid;grid-template-columns:auto 1fr;gap:.3em 1em}dt{font-weight:600}dd{margin:0}
             """;
 
     /** A row of the timeline; its kind is a style class. */
@@ -81,6 +83,10 @@ public record UpgradeReport(
             case UNDONE -> "Stopped at " + next + ", which was undone.";
             case INTERRUPTED -> "Interrupted at " + next + ".";
         };
+    }
+
+    List<String> summary() {
+        return RunSummary.lines(result, events);
     }
 
     List<String> harm() {
@@ -131,14 +137,14 @@ public record UpgradeReport(
         <p class="note">Job %s. Written at %s by %s.</p>
         <p class="verdict %s"><b>%s</b>%s</p>
         %s
-        <h2>Timeline</h2>
+        <details><summary>Timeline</summary>
         <p class="note">A step is done when every node is ready, passes canaries, behaves as before
         and holds the same records. An instance that is no longer there has ended, or was
         lost. A disturbance is too short to count as harm.</p>
         <div class="table"><table><tr><th>Time (UTC)</th><th>What</th><th>Node</th><th>Took</th><th>Result</th></tr>
-        %s</table></div>
-        <h2>What remains</h2>
-        <ul>%s</ul>
+        %s</table></div></details>
+        <details><summary>What remains</summary>
+        <ul>%s</ul></details>
         </body></html>
         """
                 .formatted(
@@ -151,7 +157,18 @@ public record UpgradeReport(
                         mood(),
                         escape(headline(result)),
                         verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
-                        exposures() + InstanceChart.html(events),
+                        summary().stream()
+                                        .map(
+                                                line ->
+                                                        "<dt>"
+                                                                + escape(line)
+                                                                        .replaceFirst(
+                                                                                ": +", "</dt><dd>")
+                                                                + "</dd>\n")
+                                        .collect(joining("", "<dl>", "</dl>\n"))
+                                + LaneChart.html(nodes, result.progress(), events)
+                                + exposures()
+                                + InstanceChart.html(events),
                         timeline().stream().map(UpgradeReport::html).collect(joining()),
                         remains().stream()
                                 .map(line -> "<li>" + escape(line) + "</li>")
@@ -167,7 +184,9 @@ public record UpgradeReport(
                         .collect(joining());
         return items.isEmpty()
                 ? ""
-                : "<h2>What the upgrade does not close</h2>\n<ul>" + items + "</ul>\n";
+                : "<details><summary>What the upgrade does not close</summary>\n<ul>"
+                        + items
+                        + "</ul></details>\n";
     }
 
     private List<Row> timeline() {

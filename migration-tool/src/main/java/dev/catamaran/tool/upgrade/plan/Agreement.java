@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the nodes hold the same while clients write. Nodes are not read at one instant,
@@ -23,7 +24,9 @@ import java.util.TreeMap;
  *
  * @param suspects those records, each with how it differs; absent before the first reading
  */
-public record Agreement(Optional<SortedMap<String, String>> suspects) {
+public record Agreement(Optional<SortedMap<String, Agreement.Suspect>> suspects) {
+    /** A record that differs. */
+    public record Suspect(ServiceKey service, String how) {}
 
     public static final Agreement UNREAD = new Agreement(Optional.empty());
 
@@ -33,7 +36,7 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
      * @param live the ephemeral instances that all nodes must list if any does
      */
     public Agreement after(SortedMap<String, Inventory> reading, Set<String> live) {
-        SortedMap<String, String> differing = new TreeMap<>();
+        SortedMap<String, Suspect> differing = new TreeMap<>();
         String first = reading.firstKey();
         Inventory reference = reading.values().iterator().next();
         Map<InstanceKey, Edits.Routing> routing = new HashMap<>();
@@ -45,20 +48,23 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
                     differences(reference.records(), other.records(), hidden)) {
                 differing.put(
                         node.getKey() + " " + difference.service() + " " + difference.record(),
-                        describe(difference, first, node.getKey()));
+                        new Suspect(
+                                difference.service(), describe(difference, first, node.getKey())));
             }
             for (InstanceRecord instance : other.registered()) {
                 Edits.Routing expected = routing.get(instance.key());
                 if (expected != null && !expected.equals(Edits.Routing.of(instance))) {
                     differing.put(
                             node.getKey() + " edit " + instance.key(),
-                            "%s is %s at %s, but %s at %s"
-                                    .formatted(
-                                            instance.key(),
-                                            expected,
-                                            first,
-                                            Edits.Routing.of(instance),
-                                            node.getKey()));
+                            new Suspect(
+                                    instance.service(),
+                                    "%s is %s at %s, but %s at %s"
+                                            .formatted(
+                                                    instance.key(),
+                                                    expected,
+                                                    first,
+                                                    Edits.Routing.of(instance),
+                                                    node.getKey())));
                 }
             }
             for (String instance : live) {
@@ -66,11 +72,13 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
                 if (there != reference.ephemeral().contains(instance)) {
                     differing.put(
                             node.getKey() + " " + instance,
-                            "%s lists the ephemeral instance %s as healthy, and %s does not"
-                                    .formatted(
-                                            there ? node.getKey() : first,
-                                            instance,
-                                            there ? first : node.getKey()));
+                            new Suspect(
+                                    Inventory.serviceOf(instance),
+                                    "%s lists the ephemeral instance %s as healthy, and %s does not"
+                                            .formatted(
+                                                    there ? node.getKey() : first,
+                                                    instance,
+                                                    there ? first : node.getKey())));
                 }
             }
         }
@@ -78,8 +86,16 @@ public record Agreement(Optional<SortedMap<String, String>> suspects) {
         return new Agreement(Optional.of(differing));
     }
 
+    /** The services that the next reading must cover. */
+    public Set<ServiceKey> services() {
+        return suspects.stream()
+                .flatMap(all -> all.values().stream())
+                .map(Suspect::service)
+                .collect(Collectors.toSet());
+    }
+
     public List<String> problems() {
-        return suspects.map(all -> List.copyOf(all.values()))
+        return suspects.map(all -> all.values().stream().map(Suspect::how).toList())
                 .orElse(List.of("the nodes have not been read"));
     }
 

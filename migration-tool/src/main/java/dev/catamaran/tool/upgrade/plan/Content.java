@@ -76,7 +76,7 @@ public record Content(
     public Set<ContentKey> lackingIn(Set<String> digests, Content later) {
         return items.entrySet().stream()
                 .filter(item -> item.getValue().equals(later.items.get(item.getKey())))
-                .filter(item -> !digests.contains(item.getKey().digest(item.getValue())))
+                .filter(item -> !isAmong(digests, item.getKey(), item.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -114,7 +114,27 @@ public record Content(
     public static Predicate<ConfigKey> betaCandidates(Set<String> digests) {
         return config ->
                 !digests.contains(ContentKey.BETAS_LISTED)
-                        || digests.contains(
-                                new ContentKey(ContentKey.Type.BETA, config.indexKey()).digest(""));
+                        || isAmong(
+                                digests,
+                                new ContentKey(ContentKey.Type.BETA, config.indexKey()),
+                                "");
+    }
+
+    /** A server of 3.x shows its default namespace as "", and may store it only as public. */
+    private static boolean isAmong(Set<String> digests, ContentKey key, String md5) {
+        return digests.contains(key.digest(md5))
+                || key.config()
+                        .filter(config -> config.namespace().isEmpty())
+                        .map(
+                                config ->
+                                        ContentKey.of(
+                                                        key.type(),
+                                                        List.of(
+                                                                ConfigKey.PUBLIC,
+                                                                config.group(),
+                                                                config.dataId()))
+                                                .digest(md5))
+                        .filter(digests::contains)
+                        .isPresent();
     }
 }

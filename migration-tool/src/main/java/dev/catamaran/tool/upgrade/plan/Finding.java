@@ -34,6 +34,7 @@ public record Finding(String node, String check, String evidence, String remedy)
                                 "",
                                 "no-way",
                                 "only a cluster of 2.x passes other releases",
-                                "leave out --via"));
+                                "leave out --via. To take a cluster of 1.x to 3.x, name 2.5 as the"
+                                        + " target, and 3.x with --then"));
     }
 }

@@ -2,8 +2,12 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,5 +40,40 @@ public record Inventory(
                 .flatMap(entry -> entry.instances().keySet().stream())
                 .map(Object::toString)
                 .collect(Collectors.toSet());
+    }
+
+    /** The service of an instance, given the text of its key. */
+    static ServiceKey serviceOf(String instance) {
+        return ServiceKey.parse(instance.replaceFirst("(?s)(.+)/[^/]*:-?\\d{1,9}#.*", "$1"));
+    }
+
+    /** The part that belongs to these services. */
+    public Inventory only(Predicate<ServiceKey> services) {
+        Predicate<String> instances = instance -> services.test(serviceOf(instance));
+        return new Inventory(
+                RegistryTable.of(
+                        records.entries().values().stream()
+                                .filter(entry -> services.test(entry.key()))
+                                .toList()),
+                hidesEmptyClusters,
+                ephemeral.stream().filter(instances).collect(Collectors.toSet()),
+                overLimits.stream().filter(instances).collect(Collectors.toSet()),
+                registered.stream().filter(one -> services.test(one.service())).toList());
+    }
+
+    /** This inventory with a later reading of these services. */
+    public Inventory updated(Set<ServiceKey> services, Inventory later) {
+        Inventory rest = only(key -> !services.contains(key));
+        return new Inventory(
+                RegistryTable.of(
+                        join(rest.records.entries().values(), later.records.entries().values())),
+                hidesEmptyClusters,
+                new HashSet<>(join(rest.ephemeral, later.ephemeral)),
+                new HashSet<>(join(rest.overLimits, later.overLimits)),
+                join(rest.registered, later.registered));
+    }
+
+    private static <T> List<T> join(Collection<T> first, Collection<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -102,6 +102,12 @@ public record Step(Kind kind, int number, String from, String to) {
         return to.isEmpty();
     }
 
+    /** Whether it only prepares the upgrade, and leaves every server as it is. */
+    public boolean onlyPrepares() {
+        return Set.of(Kind.PREFLIGHT, Kind.BACKUP, Kind.SCHEMA, Kind.COMPANION, Kind.PROVE)
+                .contains(kind);
+    }
+
     /** Whether it swaps one Nacos release for a later one. */
     public boolean swapsForward() {
         return kind == Kind.ROLL || kind == Kind.LAST_ROLL || kind == Kind.REPLACE;
@@ -140,7 +146,7 @@ public record Step(Kind kind, int number, String from, String to) {
         return switch (kind) {
             case DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK, RESTART ->
                     Set.of(NACOS_2, NACOS_3);
-            case REPLACE, RETURN -> Set.of(NACOS_1, NACOS_2);
+            case REPLACE, RETURN -> Set.of(NACOS_1, NACOS_2, NACOS_3);
             case CATAMARAN, NACOS1 -> Set.of(NACOS_1, CATAMARAN);
             case MIRRORING, JRAFT, SOAK, FINALIZED, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
                     Set.of(CATAMARAN);

@@ -52,6 +52,17 @@ public final class SwapPlanner {
         Run run = new Run(way == Way.SINGLE ? Method.SINGLE : Method.ROLLING, from, target);
         return clusterObstacle(cluster, run)
                 .or(() -> UpgradePolicy.obstacle(run).flatMap(SwapPlanner::noWay))
+                // the settings of a container are derived once, for the target
+                .or(
+                        () ->
+                                NacosReleases.isNacos3(target)
+                                                && from.compareTo(version("2.5.0")) < 0
+                                                && !hops(from, releases).stream()
+                                                        .allMatch(NacosReleases::isNacos3)
+                                        ? noWay(
+                                                "a roll to Nacos 3.x passes no release of 2.x",
+                                                "remove it from via in the file")
+                                        : Optional.empty())
                 .or(
                         () ->
                                 hops(from, releases).stream()

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import java.util.List;
@@ -33,10 +34,13 @@ public final class UndoPlan {
                     "the new server may have acknowledged writes that the old home lacks. catamaran"
                             + " upgrade rollback returns to it");
         }
-        if (step.kind() == Step.Kind.LAST_ROLL && served && step.crossesTo3x()) {
+        if (step.kind() == Step.Kind.LAST_ROLL
+                && served
+                && NacosReleases.locksOutEarlierServers(
+                        NacosReleases.version(step.from()), NacosReleases.version(step.to()))) {
             return Optional.of(
-                    "once every server has run Nacos 3.x, they demand an identity that 2.x does not"
-                            + " show");
+                    "once every server has run Nacos 3.x, they demand an identity that the earlier"
+                            + " release does not show");
         }
         return obstacle(cluster, node, cluster.node(node).software())
                 .filter(why -> !cluster.node(node).runs(Software.NONE));

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.platform;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -110,10 +111,22 @@ public final class CommandTranslator implements Platform {
     private void applySchema(Request request)
             throws IOException, StepFailedException, InterruptedException {
         MemberVersion target = NacosReleases.version(control.target());
-        String to = "--to=" + NacosReleases.schemaVersion(target);
-        control.applySchema(
-                request,
-                NacosReleases.isNacos3(target) ? List.of(to, "--sync-copies") : List.of(to));
+        List<String> options =
+                new ArrayList<>(List.of("--to=" + NacosReleases.schemaVersion(target)));
+        if (NacosReleases.isNacos3(target)) {
+            options.add("--sync-copies");
+        }
+        if (NacosReleases.hasUnknownSchema(target)) {
+            String schema = control.targetSchema();
+            if (schema.isBlank()) {
+                context.log()
+                        .accept(
+                                "  warning: the target has no %s, so only its trial start tells whether it needs more tables"
+                                        .formatted(SchemaAddition.FILE));
+            }
+            SchemaAddition.in(schema).forEach(addition -> options.add("--add=" + addition.ddl()));
+        }
+        control.applySchema(request, options);
     }
 
     private void change(Request request, DataChange change)

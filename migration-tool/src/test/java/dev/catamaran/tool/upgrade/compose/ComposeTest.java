@@ -306,7 +306,7 @@ class ComposeTest {
     @Test
     void theChangesToTheOperatorsFileHoldNoSecretAndNothingThatItHas() throws Exception {
         Workspace workspace = saved(PROJECT.replace("\"MASK\": \"0o17\"", "\"JVM_XMX\": \"700m\""));
-        workspace.writeChanges();
+        workspace.writeChanges(workspace.model(), false);
 
         assertThat(workspace.saved().read("compose.changes.yaml"))
                 .contains(

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -172,7 +173,8 @@ class PodTemplatesTest {
 
     @Test
     void theDriverMayChangeOnlyObjectsThatItsRoleNames() {
-        JsonNode role = new DriverJob(templates(plain())).rights(List.of("peers")).get(1);
+        JsonNode role =
+                new DriverJob(templates(plain())).rights(List.of("peers"), Optional.empty()).get(1);
 
         assertThat(role.path("rules"))
                 .filteredOn(rule -> rule.path("resourceNames").isEmpty())

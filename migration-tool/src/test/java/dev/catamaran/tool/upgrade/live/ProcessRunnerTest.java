@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,5 +109,35 @@ class ProcessRunnerTest {
 
         assertThat(ProcessRunner.missingPrograms(file, folder))
                 .containsExactly("start-nacos1: ./start.sh");
+    }
+
+    @Test
+    void commandsOfOneDriverRunSideBySide() throws Exception {
+        Parallel.map(
+                List.of("a", "b"),
+                2,
+                name -> {
+                    try {
+                        run(
+                                CommandName.CHECK_NODE,
+                                "sh",
+                                "-c",
+                                "touch $0; until [ -e a ] && [ -e b ]; do sleep 0.1; done",
+                                name);
+                        return name;
+                    } catch (Exception e) {
+                        throw new IOException(e);
+                    }
+                });
+        assertThat(folder).isDirectoryNotContaining("glob:**.pid");
+    }
+
+    @Test
+    void aQuestionThatHangsNamesItsLimit() {
+        assertThatThrownBy(
+                        () ->
+                                new CommandProcess(folder, folder, Duration.ofSeconds(1))
+                                        .ask(List.of("sleep", "60"), CommandProcess.Input.NONE))
+                .hasMessageContaining("sleep did not end within 1 s");
     }
 }

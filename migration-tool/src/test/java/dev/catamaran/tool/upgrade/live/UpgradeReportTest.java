@@ -28,7 +28,13 @@ class UpgradeReportTest {
                         List.of(Step.of(Step.Kind.SCHEMA), new Step(Step.Kind.NACOS1, 1)),
                         List.of(
                                 new StepResult("schema", "", 1_000, 2_000, ""),
-                                new StepResult("nacos1-1", "a", 90_000, 99_000, "")),
+                                new StepResult(
+                                        "nacos1-1",
+                                        "a",
+                                        90_000,
+                                        99_000,
+                                        "5 configs were compared; config writes waited or failed"
+                                                + " for about 7 s")),
                         Map.of(),
                         List.of(),
                         List.of(
@@ -59,12 +65,30 @@ class UpgradeReportTest {
         assertThat(html(Outcome.ROLLED_BACK, HARMED))
                 .containsSubsequence(
                         "at worst it lacked 15",
-                        "<h2>Timeline",
+                        "<details><summary>Timeline",
                         "<td>schema",
                         "b sees a as DOWN",
                         "does not list &lt;b&gt;orders",
                         "roll back: put Nacos 1.x back",
                         "The database keeps",
                         "A unit stays.");
+    }
+
+    @Test
+    void itOpensWithTheSummaryAndALaneForEachServer() {
+        String html = html(Outcome.UPGRADED, HARMED);
+        assertThat(html.substring(0, html.indexOf("<details>")))
+                .containsSubsequence(
+                        "<dd>5 configs.",
+                        "saw harm",
+                        "At worst, config writes waited or failed for about 7 s.",
+                        "Next",
+                        ">all servers<",
+                        ">a<",
+                        "nacos1-1: ",
+                        "y='44'",
+                        "<circle",
+                        "cy='75'")
+                .doesNotContain("<b>orders");
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows what {@code plan} prints, and asks the driver's own checks about it. */
 class PlanAgreesWithDriverTest {
-    private static final List<String> UNLISTED = List.of("1.5.0", "2.6.0", "3.3.0", "4.0.0");
+    private static final List<String> UNLISTED = List.of("1.5.0", "2.6.0", "3.4.0", "4.0.0");
     private static final List<String> RELEASES =
             Stream.of(
                             NacosReleases.ALL.stream().map(MemberVersion::text).toList(),
@@ -127,13 +127,17 @@ class PlanAgreesWithDriverTest {
         var advised = PathPlanner.advised(servers.situation(from, to));
         assertThat(advised.isEmpty())
                 .as(pair)
-                .isEqualTo(from.equals(to) || UNLISTED.contains(from) || UNLISTED.contains(to));
+                .isEqualTo(
+                        from.equals(to)
+                                || UNLISTED.contains(from)
+                                || UNLISTED.contains(to)
+                                || (to.equals("3.3.0") && !from.startsWith("3.")));
         List<String> commands =
                 advised.stream()
                         .flatMap(way -> way.hops().stream())
                         .flatMap(hop -> hop.commands().stream())
                         .toList();
-        List<String> targets = matches("upgrade init .*server-(\\S+)\\.tar", commands);
+        List<String> targets = matches("--(?:to|then) nacos-server-(\\S+)\\.tar", commands);
         if (servers.accepts(from, to)) {
             assertThat(targets).as(pair).containsExactly(to);
         } else if (servers.accepts(from, "2.5.1") && servers.accepts("2.5.1", to)) {

@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.container;
+package dev.catamaran.tool.upgrade.file;
 
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -20,5 +20,10 @@ public final class YamlText {
         // Go takes more forms for numbers than SnakeYAML, such as 0o17; this has them quoted
         yaml.addImplicitResolver(Tag.INT, Pattern.compile("[-+]?0[oObBxX].*"), "-+0");
         return yaml.dump(JsonMapper.shared().convertValue(root, Map.class));
+    }
+
+    /** A JSON string is a YAML string. */
+    public static String quoted(Object value) {
+        return JsonMapper.shared().writeValueAsString(value.toString());
     }
 }

@@ -1,0 +1,66 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.upgrade.file.Way;
+import java.util.Optional;
+import java.util.Set;
+
+/** The decisions about a file with {@code then}, whose second job rolls on to Nacos 3.x. */
+public final class SecondJob {
+    private SecondJob() {}
+
+    /**
+     * Whether the first job has nothing left to do, given the target of the unfinished job, if
+     * there is one.
+     */
+    public static boolean isDue(
+            Way first, Optional<String> unfinishedTarget, ClusterState cluster) {
+        return unfinishedTarget
+                .map(
+                        target ->
+                                MemberVersion.parse(target)
+                                        .filter(NacosReleases::isNacos3)
+                                        .isPresent())
+                .orElseGet(
+                        () ->
+                                !cluster.running(Software.NACOS_3).isEmpty()
+                                        || cluster.nodes().stream()
+                                                .allMatch(
+                                                        node ->
+                                                                node.runsAtLeast(
+                                                                        first == Way.STAGED
+                                                                                ? "2.3.0"
+                                                                                : "2.5.0")));
+    }
+
+    /** Why it could not follow the first job, as far as the two releases tell. */
+    public static Optional<Finding> obstacle(
+            String firstTarget, String target, Set<String> accepted) {
+        MemberVersion from = NacosReleases.version(firstTarget);
+        MemberVersion to = NacosReleases.version(target);
+        if (!NacosReleases.renamesDefaultNamespace(from, to)) {
+            return Optional.of(
+                    new Finding(
+                            "",
+                            "no-way",
+                            "then leads from Nacos %s to %s".formatted(from, to),
+                            "name 2.5 as the target and 3.x as then, or remove then from the"
+                                    + " file"));
+        }
+        return UpgradePolicy.obstacle(new UpgradePolicy.Run(UpgradePolicy.Method.ROLLING, from, to))
+                .map(one -> new Finding("", "no-way", one.reason(), one.remedy()))
+                .or(
+                        () ->
+                                UpgradePolicy.untested(to)
+                                        .filter(one -> !accepted.contains(one.id()))
+                                        .map(
+                                                one ->
+                                                        new Finding(
+                                                                "",
+                                                                one.id(),
+                                                                one.reason(),
+                                                                one.remedy())));
+    }
+}
