@@ -97,7 +97,7 @@ final class DriverWays {
                                         first.equals(s.to())
                                                 ? ""
                                                 : " --then nacos-server-" + s.to() + ".tar.gz")
-                        + "      # for containers, see --compose and --statefulset",
+                        + "      # for containers, see its --help",
                 upgrade(s) + " --dry-run",
                 upgrade(s) + options);
     }

@@ -263,7 +263,7 @@ public final class Driver {
                     job.progress().rollback() && i == steps.size() - 1
                             ? file.addresses()
                             : job.mark(JobProgress.NODE).stream().toList());
-            if (i == steps.size() - 1 && job.progress().rollback() && file.way() != Way.SINGLE) {
+            if (i == steps.size() - 1 && job.progress().rollback()) {
                 // a killed run may have fenced a server that it never stopped
                 for (String node : file.addresses()) {
                     sequence.fence().open(node);

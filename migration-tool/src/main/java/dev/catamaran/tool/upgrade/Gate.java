@@ -287,8 +287,7 @@ record Gate(
         if (lost.isEmpty()) {
             return before.equals(Edits.NONE)
                     ? ""
-                    : "; the weights and offline flags of %d instances and the settings of %d services were compared"
-                            .formatted(before.instances().size(), before.services().size());
+                    : "; the weights and offline flags of %s and the settings of %s were compared".formatted(count(before.instances().size(), "instance"), count(before.services().size(), "service"));
         }
         if (accepted.contains(Edits.CHANGED)) {
             return "; " + Baseline.some(Set.copyOf(lost));
@@ -355,4 +354,6 @@ record Gate(
                         : "; persistent ones that are gone: "
                                 + Baseline.some(missing.persistent()));
     }
+
+private static String count(int number, String noun) { return number + " " + noun + (number == 1 ? "" : "s"); }
 }

@@ -67,8 +67,8 @@ record Restoration(
         awaitRaft();
         gate.canaries().check();
         if (fenced) {
-            refill(nodes.get(0), ephemeral);
-            watcher.forgetAbsences();
+            new Refill(ephemeral, true).apply(observer, watcher, nodes.get(0));
+            
         }
         for (String node : nodes) {
             fence.open(node);
@@ -102,36 +102,6 @@ record Restoration(
                                     ? List.of()
                                     : List.of("it has not heard from all peers"));
         }
-    }
-
-    /** Consumers would otherwise replace their cached lists with those of half-filled servers. */
-    private void refill(String node, List<InstanceRecord> instances)
-            throws StepFailedException, InterruptedException {
-        // bounded by the 15 s after which Nacos takes an instance without heartbeats for unhealthy
-        Duration limit = Duration.ofSeconds(5);
-        observer
-                .poll(
-                        "the ephemeral instances to be registered",
-                        limit,
-                        () -> {
-                            observer.cluster().restarts().register(node, instances);
-                            return List.of();
-                        })
-                .stream()
-                .findFirst()
-                .ifPresent(
-                        problem ->
-                                observer.log()
-                                        .accept(
-                                                "  warning: consumers may miss instances until"
-                                                        + " their next heartbeats: "
-                                                        + problem));
-        Set<String> keys =
-                instances.stream().map(one -> one.key().toString()).collect(Collectors.toSet());
-        observer.poll(
-                "every server to list them",
-                limit,
-                observer.agreement(new Baseline(keys, Set.of(), Edits.NONE), reading -> List.of()));
     }
 
     private void stopLeaderLast(List<String> nodes)

@@ -118,7 +118,10 @@ record Swap(
                                             .formatted(next().title()));
                     job.setMark(LOST_CONTENT, "yes");
                 }
-                saveRecords(node);
+                if (!step.swapsForward() && job.store().content().isEmpty() && leaving().runs().test(now)) {
+ // a rollback in a job of its own has no reading yet to compare with
+ new ContentGate(observer, job, step, true).pass(); }
+ sequence.closeSingle(node); saveRecords(node);
                 job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
             }
             sequence.stop(leaving(), node);
@@ -133,7 +136,7 @@ record Swap(
         job.setMark(JobProgress.ANSWERED, "yes");
         watcher.follow(coming().start(), node);
         if (isSingle()) {
-            gate.awaitReady(step);
+            gate.awaitReady(step); sequence.reopenSingle(node);
         }
         String summary =
                 job.mark(STOPPED_AT)

@@ -111,7 +111,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     result.and(store.end(result.stores()))
                             .and(new CheckResult(List.of(), defaultPasswordNote()));
         }
-        if (observer.file().way() != Way.SINGLE) {
+        if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
             result =
                     result.and(
                             new CheckResult(List.of(), platform.inspector().traffic().describe()));

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The config database of a {@link SimulatedCluster}, to which an application keeps publishing. */
-final class SimulatedContent implements ContentClient {
+final class SimulatedContent implements ContentClient { 
     static final ContentKey CONFIG =
             ContentKey.of(ContentKey.Type.CONFIG, List.of("shop", "G", "quiet.yaml"));
     private static final ContentKey BUSY =
@@ -26,7 +26,7 @@ final class SimulatedContent implements ContentClient {
     /** Says which servers use another, empty database. */
     Predicate<SimulatedCluster.Machine> isOnEmptyDatabase = server -> false;
 
-    boolean unreadable;
+    boolean unreadable; boolean staleCopies;
 
     private final SimulatedCluster cluster;
     private final Map<ConfigKey, ConfigClient.HistoryEntry> history = new HashMap<>();
@@ -93,4 +93,6 @@ final class SimulatedContent implements ContentClient {
         items.forEach((key, md5) -> digests.add(key.digest(md5)));
         return digests;
     }
+
+@Override public boolean hasStaleCopy(String address, ConfigKey config) { return staleCopies; }
 }

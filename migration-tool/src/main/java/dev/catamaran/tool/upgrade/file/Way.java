@@ -52,7 +52,7 @@ public enum Way {
                                     .formatted(json.writeValueAsString(via));
                     case SINGLE -> "way: single\n";
                 };
-        if (packetFilter && this != SINGLE) {
+        if (packetFilter) {
             own += "packet-filter: true  # keeps clients away from a server while it is replaced\n";
         }
         return """

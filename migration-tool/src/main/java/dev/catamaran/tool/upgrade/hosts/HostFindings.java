@@ -171,7 +171,7 @@ final class HostFindings {
                         new Finding(
                                 host.address(),
                                 "port-in-use",
-                                "the console of Nacos 3.x needs port 8080, where a program listens",
+                                "a program listens at the port for the console of Nacos 3.x, by default 8080",
                                 "end that program, or set nacos.console.port in"
                                         + " conf/application.properties of the old home"))
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import java.util.Set;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.watch.Event;
@@ -12,10 +13,12 @@ import java.util.stream.Stream;
 
 /** The few lines with which a run ends, and its report begins. */
 final class RunSummary {
-    /** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
+    private static final String OUTAGE = "no server answered for";
+
+/** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
     private static final Pattern GAP =
             Pattern.compile(
-                    "; (no server answered for|[\\w ]+ waited or failed for about) (\\d{1,9}) s");
+                    "; (" + OUTAGE + "|[\\w ]+ waited or failed for about) (\\d{1,9}) s");
 
     private RunSummary() {}
 
@@ -54,7 +57,8 @@ final class RunSummary {
                         gap ->
                                 longest.merge(
                                         gap.group(1), Integer.parseInt(gap.group(2)), Math::max));
-        boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
+        if (longest.containsKey(OUTAGE)) { longest.keySet().retainAll(Set.of(OUTAGE)); }
+boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
         long brief =
                 events.stream().filter(event -> event.kind() == Event.Kind.DISTURBANCE).count();
         return "the driver's probes saw %s and %d brief disturbance%s."

@@ -67,7 +67,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
             return "none";
         }
         if (file.way() == Way.SINGLE) {
-            return "no server answers for about a minute; applications keep their cached lists and"
+            return "no server answers for a minute or two; applications keep their cached lists and"
                     + " configs";
         }
         return "reads go on; writes may fail for some seconds at each stop"

@@ -286,9 +286,8 @@ facts() {
         echo "stamp-$name=$(as_user cat "$dir/nacos-$name/.catamaran-stamp" 2>/dev/null)"
         if as_user test -e "$dir/nacos-$name/data"; then echo "data-$name=1"; fi
     done
-    if [ -n "$(port=8080 sockets 0A)" ] && ! as_user grep -qs '^nacos.console.port' "$home/conf/application.properties"; then
-        echo console-port-taken=1
-    fi
+    name=$(as_user sed -n 's/^nacos.console.port *= *\([0-9]*\).*/\1/p' "$home/conf/application.properties" 2>/dev/null | tail -n 1) || true
+    [ -z "$(port=${name:-8080} sockets 0A)" ] || echo console-port-taken=1
     if as_user test -d "$home/conf"; then echo home-found=1; fi
     if as_user test -w "$home/data"; then echo home-writable=1; fi
     echo "data-mb=$(as_user du -smL "$home/data" 2>/dev/null | cut -f1)"
