@@ -83,6 +83,8 @@
     <pitest-plugin.version>1.20.4</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <exec-plugin.version>3.5.1</exec-plugin.version>
+    <!-- later versions need a newer Maven than 3.8 -->
+    <license-plugin.version>2.7.1</license-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <protobuf-plugin.version>3.10.2</protobuf-plugin.version>
 

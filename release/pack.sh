@@ -1,5 +1,6 @@
 #!/bin/sh
-# pack.sh VERSION: packs the built checkout into target/catamaran-VERSION.tar.gz, with a checksum file.
+# pack.sh VERSION NACOS_CLIENT_2_VERSION: packs the built checkout into
+# target/catamaran-VERSION.tar.gz, with a checksum file. Maven runs it, after listing the libraries.
 set -eu
 cd "$(dirname "$0")/.."
 name=catamaran-$1
@@ -9,13 +10,19 @@ rm -rf "$stage"
 mkdir -p target "$stage/bin" "$stage/libexec/server" "$stage/libexec/tool" "$stage/share/man/man1" \
     "$stage/share/bash-completion/completions" "$stage/share/systemd"
 cp catamaran "$stage/bin"
-cp -R README.md README.zh-CN.md ARCHITECTURE.md CONTRIBUTING.md LICENSE docs "$stage"
+cp -R README.md README.zh-CN.md ARCHITECTURE.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs "$stage"
 cp release/*.service "$stage/share/systemd"
 cp -R "compat-server/target/compat-server-$1.jar" compat-server/target/lib \
     compat-server/target/classes/jvm.options "$stage/libexec/server"
 cp -R "migration-tool/target/migration-tool-$1.jar" migration-tool/target/lib "$stage/libexec/tool"
 
-# tar stores a library that both need once if it is a hard link; RocksDB alone has 60 MB
+cp -R release/licenses "$stage/share"
+cp LICENSE "$stage/share/licenses/Apache-2.0.txt"
+# the class path is for Jackson
+"${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:+UseSerialGC -cp "$(printf '%s:' compat-server/target/lib/jackson-*.jar)" \
+    release/Libraries.java "$stage" release/target/libraries.txt "$1" "$2"
+
+# tar stores a library that both need once if it is a hard link
 for jar in "$stage"/libexec/server/lib/*.jar; do
     twin=$stage/libexec/tool/lib/${jar##*/}
     if cmp -s "$jar" "$twin"; then ln -f "$jar" "$twin"; fi
