@@ -7,12 +7,21 @@ import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.Addresses;
 import dev.catamaran.server.member.report.SelfFacts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The release archive on a machine that has only Java. RehearseIT runs from it too. */
 @InSuite(Suite.TOOLS)
@@ -63,6 +72,77 @@ class ReleaseIT {
                                         "catamaran-" + version + ".tar.gz.sha256")
                                 .directory(checkout.resolve("target").toFile()))
                 .succeeded();
+    }
+
+    @Test
+    void accountsForEveryJarAndHasOnlySupportedNativeLibraries() throws Exception {
+        Path root = UnpackedRelease.in(folder).installation();
+        List<Path> jars;
+        try (Stream<Path> files = Files.walk(root)) {
+            jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
+        }
+        JsonNode bom = JsonMapper.shared().readTree(root.resolve("share/sbom.cdx.json"));
+
+        assertDescribes(bom, root, jars);
+        assertLicences(bom, root);
+        assertNativeLibraries(jars);
+        assertThat(root.resolve("SECURITY.md")).isNotEmptyFile();
+    }
+
+    private static void assertDescribes(JsonNode bom, Path root, List<Path> jars) {
+        assertThat(bom.path("bomFormat").asString()).isEqualTo("CycloneDX");
+        List<Path> described = new ArrayList<>();
+        for (JsonNode component : bom.path("components")) {
+            for (JsonNode copy : component.at("/evidence/occurrences")) {
+                Path jar = root.resolve(copy.path("location").asString());
+                assertThat(jar).hasDigest("SHA-256", component.at("/hashes/0/content").asString());
+                described.add(jar);
+            }
+        }
+        assertThat(described).containsExactlyInAnyOrderElementsOf(jars);
+        assertThat(bom.findParents("pedigree"))
+                .as("the changed jars, which NOTICE names")
+                .extracting(component -> component.path("name").asString())
+                .containsExactly("grpc-netty-shaded", "jline-native", "jna", "rocksdbjni");
+    }
+
+    private static void assertLicences(JsonNode bom, Path root) throws IOException {
+        Path licences = root.resolve("share/licenses");
+        String list = Files.readString(licences.resolve("THIRD-PARTY.txt"));
+        for (JsonNode component : bom.path("components")) {
+            String name = component.path("name").asString();
+            String version = component.path("version").asString();
+            String licence = component.at("/licenses/0/expression").asString();
+            assertThat(licence.split(" OR ", -1))
+                    .anyMatch(id -> Files.exists(licences.resolve(id + ".txt")));
+            if (!component.path("group").asString().equals("dev.catamaran")) {
+                assertThat(list).contains(name + ":" + version + "\t" + licence);
+            }
+        }
+        assertThat(licences).isDirectoryRecursivelyContaining("glob:**/tomcat-embed-core-*/NOTICE");
+        assertThat(root.resolve("NOTICE")).content().contains("Caucho", "MariaDB");
+    }
+
+    private static void assertNativeLibraries(List<Path> jars) throws IOException {
+        Pattern library = Pattern.compile("\\.(so|dll|a|jnilib|dylib)$");
+        List<String> found = new ArrayList<>();
+        for (Path jar : jars) {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+                zip.stream()
+                        .map(ZipEntry::getName)
+                        .filter(library.asPredicate())
+                        .forEach(found::add);
+            }
+        }
+        assertThat(found)
+                .contains(
+                        "librocksdbjni-linux64.so",
+                        "librocksdbjni-linux64-musl.so",
+                        "librocksdbjni-linux-aarch64.so",
+                        "com/sun/jna/linux-x86-64/libjnidispatch.so",
+                        "com/sun/jna/linux-aarch64/libjnidispatch.so")
+                .noneMatch(name -> name.endsWith(".dll"))
+                .allMatch(name -> name.matches(".*(x86.|linux|aarch_?|arm)64.*"));
     }
 
     @Test
