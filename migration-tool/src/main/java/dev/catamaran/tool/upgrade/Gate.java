@@ -1,5 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
+import java.util.Map;
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -131,7 +134,7 @@ record Gate(
                     List<String> deviations = new ArrayList<>();
                     for (String address : observer.file().addresses()) {
                         Fingerprint now = fingerprint(address);
-                        deviations.addAll(before.deviations(address, now, ignored));
+                        deviations.addAll(before.deviations(address, now, ignored)); restoreSwitches(address, before.switchesChangedIn(now, ignored));
                         if (before.checksAre(true)
                                 && now.checksAre(false)
                                 && !ignored.contains(Fingerprint.HEALTH_CHECKS)
@@ -144,7 +147,14 @@ record Gate(
                 });
     }
 
-    /** Records what the nodes show, unless an earlier run of this step has. */
+    /** Some releases store switches without applying them. Their successor must not suddenly obey those. */
+private void restoreSwitches(String address, Map<String, String> inForce) throws IOException {
+ if (job.mark(JobProgress.NODE).equals(Optional.of(address)) && job.mark(JobProgress.FROM).flatMap(MemberVersion::parse).filter(NacosReleases::ignoresStoredSwitches).isPresent()) {
+  for (Map.Entry<String, String> one : inForce.entrySet()) {
+   observer.log().accept("  storing the switch " + one + ", which was in force before");
+   observer.cluster().swaps().storeSwitch(address, one.getKey(), one.getValue()); } } }
+
+/** Records what the nodes show, unless an earlier run of this step has. */
     void takeBaseline() throws IOException, StepFailedException, InterruptedException {
         if (job.mark(BASELINE).isEmpty()) {
             renewBaseline();

@@ -11,21 +11,19 @@ import java.util.Set;
 import dev.catamaran.tool.upgrade.plan.Software;
 /**
  * The ephemeral instances that the driver registers again after a stop of all servers, before it admits clients.
- *
- * @param complete whether they are all that were registered
  */
-record Refill(List<InstanceRecord> instances, boolean complete) {
-static final Refill NONE = new Refill(List.of(), false);
+record Refill(List<InstanceRecord> instances) {
+static final Refill NONE = new Refill(List.of());
 
 /** Those of a running server that live by HTTP heartbeats. A copy of a gRPC client's instance would be listed twice. */
 static Refill readFrom(Observer observer, String node) {
  try {
   List<InstanceRecord> healthy = observer.cluster().inventory(node).registered().stream().filter(InstanceRecord::healthy).toList();
   RestartClient client = observer.cluster().restarts();
-  if (observer.cluster().node(node).runs(Software.NACOS_1) || client.connections(node).isEmpty()) { return new Refill(healthy, true); }
+  if (observer.cluster().node(node).runs(Software.NACOS_1) || client.connections(node).isEmpty()) { return new Refill(healthy); }
   Set<String> byHttp = client.replicas(node, healthy.stream().map(Refill::clientId).collect(Collectors.toSet()));
   List<InstanceRecord> chosen = healthy.stream().filter(one -> byHttp.contains(clientId(one))).toList();
-  return new Refill(chosen, chosen.size() == healthy.size());
+  return new Refill(chosen);
  } catch (IOException e) { observer.log().accept("  warning: consumers may miss instances until their next heartbeats: " + e.getMessage()); return NONE; } }
 
 private static String clientId(InstanceRecord instance) { return instance.key().ip() + ":" + instance.key().port() + "#true"; }
@@ -58,6 +56,6 @@ private static String clientId(InstanceRecord instance) { return instance.key().
                 "every server to list them",
                 limit,
                 observer.agreement(new Baseline(keys, Set.of(), Edits.NONE), reading -> reading.values().stream().allMatch(one -> one.ephemeral().containsAll(keys)) ? List.of() : List.of("some are not listed yet")));
- if (complete) { watcher.forgetAbsences(); }
+ watcher.forgetAbsences(keys);
     }
 }

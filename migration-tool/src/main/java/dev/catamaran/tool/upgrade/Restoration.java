@@ -67,7 +67,7 @@ record Restoration(
         awaitRaft();
         gate.canaries().check();
         if (fenced) {
-            new Refill(ephemeral, true).apply(observer, watcher, nodes.get(0));
+            new Refill(ephemeral).apply(observer, watcher, nodes.get(0));
             
         }
         for (String node : nodes) {

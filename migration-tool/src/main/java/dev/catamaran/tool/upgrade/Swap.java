@@ -33,6 +33,9 @@ record Swap(
     /** The mark with the time at which a single server was told to stop. */
     private static final String STOPPED_AT = "stopped at";
 
+/** The mark with the seconds until it served again, which a resumed step must not count anew. */
+private static final String OUTAGE = "outage";
+
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
 
@@ -93,7 +96,7 @@ record Swap(
         if (leaving().runs().test(now)) {
             job.forgetCommands(node);
             job.clearMark(JobProgress.ANSWERED);
-            job.clearMark(STOPPED_AT);
+            job.clearMark(STOPPED_AT); job.clearMark(OUTAGE);
             prepareStop(node);
         } else if (now.runs(Software.NONE) && job.mark(JobProgress.ANSWERED).isPresent()) {
             job.forget(List.of(coming().start()), node);
@@ -138,17 +141,10 @@ record Swap(
         if (isSingle()) {
             gate.awaitReady(step); sequence.reopenSingle(node);
         }
-        String summary =
-                job.mark(STOPPED_AT)
-                        .map(
-                                at ->
-                                        "; no server answered for %d s"
-                                                .formatted(
-                                                        (observer.ticker().nowMs()
-                                                                        - Long.parseLong(at)
-                                                                        + 999)
-                                                                / 1000))
-                        .orElse("");
+        if (job.mark(STOPPED_AT).isPresent() && job.mark(OUTAGE).isEmpty()) {
+ long millis = observer.ticker().nowMs() - Long.parseLong(job.mark(STOPPED_AT).orElseThrow());
+ job.setMark(OUTAGE, Long.toString((millis + 999) / 1000)); }
+ String summary = job.mark(OUTAGE).map("; no server answered for %s s"::formatted).orElse("");
         if (step.kind() == Step.Kind.RETURN) {
             // the old home has the lock of the job that stopped its server
             observer.await(

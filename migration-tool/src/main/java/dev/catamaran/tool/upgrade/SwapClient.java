@@ -34,4 +34,7 @@ public interface SwapClient {
     void reloadConfigs(String address) throws IOException;
 
     void reloadConfigsIf2x(String address) throws IOException;
+
+/** Stores a switch for the whole cluster. */
+void storeSwitch(String address, String name, String value) throws IOException;
 }

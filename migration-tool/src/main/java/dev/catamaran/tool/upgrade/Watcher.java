@@ -135,9 +135,7 @@ final class Watcher implements Observer.Alarm {
     }
 
     /** For instances that were missing only while no client could reach any server. */
-    synchronized void forgetAbsences() {
-        absences = Absences.NONE;
-        returnedInStep.clear();
+    synchronized void forgetAbsences(Set<String> instances) { absences = absences.without(instances); returnedInStep.keySet().removeAll(instances);
     }
 
     void unfollow() {

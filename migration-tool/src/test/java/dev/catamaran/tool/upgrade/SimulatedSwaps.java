@@ -184,4 +184,6 @@ final class SimulatedSwaps implements SwapClient {
             reloadConfigs(address);
         }
     }
+
+@Override public void storeSwitch(String address, String name, String value) throws IOException { if (name.equals("healthCheckEnabled")) { cluster.storeChecks(address, Boolean.parseBoolean(value)); } }
 }

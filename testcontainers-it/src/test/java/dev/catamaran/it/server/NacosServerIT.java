@@ -57,7 +57,7 @@ class NacosServerIT {
     }
 
     @Test
-    void healthChecksProbeLoopbackAddressesOnly() throws Exception {
+    @Tag("full") void healthChecksProbeLoopbackAddressesOnly() throws Exception {
         assertProbesLoopbackOnly(RealServers.nacos("2.5.0"));
     }
 

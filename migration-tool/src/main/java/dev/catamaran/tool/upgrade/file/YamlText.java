@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.file;
 
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -22,8 +23,8 @@ public final class YamlText {
         return yaml.dump(JsonMapper.shared().convertValue(root, Map.class));
     }
 
-    /** A JSON string is a YAML string. */
+    /** A text or a list of texts as JSON, which is YAML too. */
     public static String quoted(Object value) {
-        return JsonMapper.shared().writeValueAsString(value.toString());
+        return JsonMapper.shared().writeValueAsString(value instanceof List<?> ? value : value.toString());
     }
 }

@@ -163,4 +163,6 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
             reloadConfigs(address);
         }
     }
+
+@Override public void storeSwitch(String address, String name, String value) throws IOException { api(address).storeSwitch(name, value); }
 }

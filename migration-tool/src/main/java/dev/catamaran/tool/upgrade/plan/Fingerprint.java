@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -44,7 +45,11 @@ public record Fingerprint(Map<String, String> probes) {
         return new Fingerprint(shared);
     }
 
-    public boolean checksAre(boolean on) {
+    /** The switches that a node shows otherwise and that are not accepted, with their values here. */
+public Map<String, String> switchesChangedIn(Fingerprint now, Set<String> accepted) {
+ return probes.entrySet().stream().filter(probe -> probe.getKey().startsWith(SWITCH) && !accepted.contains(probe.getKey()) && !probe.getValue().equals(now.probes.get(probe.getKey()))).collect(Collectors.toMap(probe -> probe.getKey().substring(SWITCH.length()), Map.Entry::getValue)); }
+
+public boolean checksAre(boolean on) {
         return Boolean.toString(on).equals(probes.get(HEALTH_CHECKS));
     }
 
