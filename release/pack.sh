@@ -10,7 +10,7 @@ rm -rf "$stage"
 mkdir -p target "$stage/bin" "$stage/libexec/server" "$stage/libexec/tool" "$stage/share/man/man1" \
     "$stage/share/bash-completion/completions" "$stage/share/systemd"
 cp catamaran "$stage/bin"
-cp -R README.md README.zh-CN.md ARCHITECTURE.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs "$stage"
+cp -R README.md README.zh-CN.md CHANGELOG.md ARCHITECTURE.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs "$stage"
 cp release/*.service "$stage/share/systemd"
 cp -R "compat-server/target/compat-server-$1.jar" compat-server/target/lib \
     compat-server/target/classes/jvm.options "$stage/libexec/server"

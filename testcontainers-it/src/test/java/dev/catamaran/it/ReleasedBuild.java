@@ -10,9 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** The released commits. Each is built from this repository's history, once for each checkout. */
-enum ReleasedBuild {
+public enum ReleasedBuild {
     FIRST("afc42f01", "catamaran.it.released"),
-    SECOND("6cde4387", "catamaran.it.released-6cde4387");
+    SECOND("6cde4387", "catamaran.it.released-6cde4387"),
+    THIRD("0237179a", "catamaran.it.released-0237179a");
 
     private static final long LIMIT_MINUTES = 30;
 
@@ -46,6 +47,11 @@ enum ReleasedBuild {
             Files.createFile(built);
         }
         return Distribution.at(checkout);
+    }
+
+    /** The root of its built checkout. */
+    public Path checkout() throws IOException, InterruptedException {
+        return get().root();
     }
 
     private void build(Path checkout) throws IOException, InterruptedException {

@@ -114,7 +114,14 @@ class ReleasedBuildIT {
 
     /** Both builds run on the same stored home, one after the other. */
     @ParameterizedTest
-    @CsvSource({"FIRST, LEGACY", "FIRST, JRAFT", "SECOND, LEGACY", "SECOND, JRAFT"})
+    @CsvSource({
+        "FIRST, LEGACY",
+        "FIRST, JRAFT",
+        "SECOND, LEGACY",
+        "SECOND, JRAFT",
+        "THIRD, LEGACY",
+        "THIRD, JRAFT"
+    })
     void everyGetRouteKeepsItsStatusFieldsAndMetrics(ReleasedBuild release, Home home)
             throws Exception {
         Distribution released = release.get();

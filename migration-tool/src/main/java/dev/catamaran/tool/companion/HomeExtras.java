@@ -26,7 +26,8 @@ final class HomeExtras {
                     "7cf0f8ae04f12c11",
                     "4169c5d82081fa6d",
                     "55e767c1fe40e16c",
-                    "b4d324d3f5f69cab", "1d9c12bc84b767e8");
+                    "b4d324d3f5f69cab",
+                    "1d9c12bc84b767e8");
 
     private HomeExtras() {}
 

@@ -330,4 +330,28 @@ final class ConnectionDrain {
             observer.log().accept("  resumed pushes");
         }
     }
+
+    /**
+     * Spreads the gRPC clients after a roll, since the last server has none and Nacos moves none.
+     * Returns what the step's summary should add.
+     */
+    String rebalance() throws IOException, StepFailedException, InterruptedException {
+        List<Integer> before = counts();
+        List<ClientMove> moves = ClientMove.balancing(connections());
+        // planned once, since a load balancer may send the clients anywhere
+        begin(
+                connections -> {
+                    Set<String> open =
+                            connections.values().stream()
+                                    .flatMap(List::stream)
+                                    .collect(Collectors.toSet());
+                    return moves.stream().filter(move -> open.contains(move.connection())).toList();
+                });
+        finish();
+        return "; gRPC connections at each server: %s before, %s now".formatted(before, counts());
+    }
+
+    private List<Integer> counts() throws StepFailedException, InterruptedException {
+        return connections().values().stream().map(List::size).toList();
+    }
 }

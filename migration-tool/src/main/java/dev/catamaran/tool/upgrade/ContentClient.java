@@ -26,6 +26,9 @@ public interface ContentClient {
     /** Whether the user nacos can log in with the password nacos. */
     boolean takesDefaultPassword(String address) throws IOException;
 
-/** Whether a server of 3.x holds a config of its default namespace otherwise than in the row that earlier releases use. */
-boolean hasStaleCopy(String address, ConfigKey config) throws IOException;
+    /**
+     * Whether a server of 3.x holds a config of its default namespace otherwise than in the row
+     * that earlier releases use.
+     */
+    boolean hasStaleCopy(String address, ConfigKey config) throws IOException;
 }

@@ -171,7 +171,8 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
         if (splitHistory
                 && !missing
                 && Set.of(Step.Kind.LAST_ROLL, Step.Kind.REPLACE, Step.Kind.RETURN)
-                        .contains(step.kind()) && !client().hasStaleCopy(node, config)) {
+                        .contains(step.kind())
+                && !client().hasStaleCopy(node, config)) {
             observer.log()
                     .accept(
                             "  warning: "

@@ -8,7 +8,6 @@ import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
@@ -369,7 +368,7 @@ public final class Driver {
             }
             case REBALANCE -> {
                 begin(step);
-                String moved = new Rebalance(sequence.drain()).run();
+                String moved = sequence.drain().rebalance();
                 return gate.pass(step, allowedMissing) + moved;
             }
             case RESTART -> new RestartStep(observer, job, gate, watcher, sequence, step).run();

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.Map;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -134,7 +134,8 @@ record Gate(
                     List<String> deviations = new ArrayList<>();
                     for (String address : observer.file().addresses()) {
                         Fingerprint now = fingerprint(address);
-                        deviations.addAll(before.deviations(address, now, ignored)); restoreSwitches(address, before.switchesChangedIn(now, ignored));
+                        deviations.addAll(before.deviations(address, now, ignored));
+                        restoreSwitches(address, before.switchesChangedIn(now, ignored));
                         if (before.checksAre(true)
                                 && now.checksAre(false)
                                 && !ignored.contains(Fingerprint.HEALTH_CHECKS)
@@ -147,14 +148,25 @@ record Gate(
                 });
     }
 
-    /** Some releases store switches without applying them. Their successor must not suddenly obey those. */
-private void restoreSwitches(String address, Map<String, String> inForce) throws IOException {
- if (job.mark(JobProgress.NODE).equals(Optional.of(address)) && job.mark(JobProgress.FROM).flatMap(MemberVersion::parse).filter(NacosReleases::ignoresStoredSwitches).isPresent()) {
-  for (Map.Entry<String, String> one : inForce.entrySet()) {
-   observer.log().accept("  storing the switch " + one + ", which was in force before");
-   observer.cluster().swaps().storeSwitch(address, one.getKey(), one.getValue()); } } }
+    /**
+     * Some releases store switches without applying them. Their successor must not suddenly obey
+     * those.
+     */
+    private void restoreSwitches(String address, Map<String, String> inForce) throws IOException {
+        if (job.mark(JobProgress.NODE).equals(Optional.of(address))
+                && job.mark(JobProgress.FROM)
+                        .flatMap(MemberVersion::parse)
+                        .filter(NacosReleases::ignoresStoredSwitches)
+                        .isPresent()) {
+            for (Map.Entry<String, String> one : inForce.entrySet()) {
+                observer.log()
+                        .accept("  storing the switch " + one + ", which was in force before");
+                observer.cluster().swaps().storeSwitch(address, one.getKey(), one.getValue());
+            }
+        }
+    }
 
-/** Records what the nodes show, unless an earlier run of this step has. */
+    /** Records what the nodes show, unless an earlier run of this step has. */
     void takeBaseline() throws IOException, StepFailedException, InterruptedException {
         if (job.mark(BASELINE).isEmpty()) {
             renewBaseline();
@@ -297,7 +309,10 @@ private void restoreSwitches(String address, Map<String, String> inForce) throws
         if (lost.isEmpty()) {
             return before.equals(Edits.NONE)
                     ? ""
-                    : "; the weights and offline flags of %s and the settings of %s were compared".formatted(count(before.instances().size(), "instance"), count(before.services().size(), "service"));
+                    : "; the weights and offline flags of %s and the settings of %s were compared"
+                            .formatted(
+                                    count(before.instances().size(), "instance"),
+                                    count(before.services().size(), "service"));
         }
         if (accepted.contains(Edits.CHANGED)) {
             return "; " + Baseline.some(Set.copyOf(lost));
@@ -365,5 +380,7 @@ private void restoreSwitches(String address, Map<String, String> inForce) throws
                                 + Baseline.some(missing.persistent()));
     }
 
-private static String count(int number, String noun) { return number + " " + noun + (number == 1 ? "" : "s"); }
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
 }

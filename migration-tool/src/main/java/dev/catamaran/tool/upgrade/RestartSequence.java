@@ -40,7 +40,8 @@ final class RestartSequence {
     private final TrafficControl traffic;
     private final ClientFence fence;
     private final ConnectionDrain drain;
-    private Set<ConfigKey> configsBeforeStop = Set.of(); private Refill refill = Refill.NONE;
+    private Set<ConfigKey> configsBeforeStop = Set.of();
+    private Refill refill = Refill.NONE;
 
     RestartSequence(Gate gate, Watcher watcher, TrafficControl traffic) {
         this.observer = gate.observer();
@@ -74,19 +75,31 @@ final class RestartSequence {
         return job.mark(Undo.CAUSE).isPresent();
     }
 
-    /** Before a single server stops: notes its instances, and keeps clients away until {@link #reopenSingle}. */
-void closeSingle(String node) throws StepFailedException, InterruptedException {
- // only a packet filter opens by itself if the driver dies, and these clients have no other server
- refill = observer.file().packetFilter() ? Refill.readFrom(observer, node) : Refill.NONE;
- if (refill.instances().isEmpty() || !fence.restrict(node, Access.PEERS)) { refill = Refill.NONE; } }
+    /**
+     * Before a single server stops: notes its instances, and keeps clients away until {@link
+     * #reopenSingle}.
+     */
+    void closeSingle(String node) throws StepFailedException, InterruptedException {
+        // only a packet filter opens by itself if the driver dies, and these clients have no other
+        // server
+        refill = observer.file().packetFilter() ? Refill.readFrom(observer, node) : Refill.NONE;
+        if (refill.instances().isEmpty() || !fence.restrict(node, Access.PEERS)) {
+            refill = Refill.NONE;
+        }
+    }
 
-/** Gives a started single server those instances, and admits its clients. */
-void reopenSingle(String node) throws StepFailedException, InterruptedException {
- if (!refill.instances().isEmpty() && fence.renew()) { refill.apply(observer, watcher, node); }
- refill = Refill.NONE;
- if (observer.file().packetFilter()) { fence.open(node); } }
+    /** Gives a started single server those instances, and admits its clients. */
+    void reopenSingle(String node) throws StepFailedException, InterruptedException {
+        if (!refill.instances().isEmpty() && fence.renew()) {
+            refill.apply(observer, watcher, node);
+        }
+        refill = Refill.NONE;
+        if (observer.file().packetFilter()) {
+            fence.open(node);
+        }
+    }
 
-/** Moves leaders and clients off a server, and stops it. */
+    /** Moves leaders and clients off a server, and stops it. */
     void stop(ManagedServer server, String node)
             throws IOException, StepFailedException, InterruptedException {
         job.once(CommandName.BEFORE_NODE, node);
@@ -252,7 +265,10 @@ void reopenSingle(String node) throws StepFailedException, InterruptedException 
                         return List.of();
                     });
             new CatchUp(observer, gate, node).await(configsBeforeStop);
-        } else if (!isCluster()) { if (isUndo()) { reopenSingle(node); }
+        } else if (!isCluster()) {
+            if (isUndo()) {
+                reopenSingle(node);
+            }
             new CatchUp(observer, gate, node).refreshLists();
             gate.restoreEdits(node);
         }

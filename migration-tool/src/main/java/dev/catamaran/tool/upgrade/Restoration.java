@@ -3,18 +3,14 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.upgrade.file.CommandName;
-import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Puts Nacos 1.x back on a cluster of members in LEGACY. Nacos elects whichever server asks first,
@@ -68,7 +64,6 @@ record Restoration(
         gate.canaries().check();
         if (fenced) {
             new Refill(ephemeral).apply(observer, watcher, nodes.get(0));
-            
         }
         for (String node : nodes) {
             fence.open(node);

@@ -33,8 +33,10 @@ record Swap(
     /** The mark with the time at which a single server was told to stop. */
     private static final String STOPPED_AT = "stopped at";
 
-/** The mark with the seconds until it served again, which a resumed step must not count anew. */
-private static final String OUTAGE = "outage";
+    /**
+     * The mark with the seconds until it served again, which a resumed step must not count anew.
+     */
+    private static final String OUTAGE = "outage";
 
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";
@@ -96,7 +98,8 @@ private static final String OUTAGE = "outage";
         if (leaving().runs().test(now)) {
             job.forgetCommands(node);
             job.clearMark(JobProgress.ANSWERED);
-            job.clearMark(STOPPED_AT); job.clearMark(OUTAGE);
+            job.clearMark(STOPPED_AT);
+            job.clearMark(OUTAGE);
             prepareStop(node);
         } else if (now.runs(Software.NONE) && job.mark(JobProgress.ANSWERED).isPresent()) {
             job.forget(List.of(coming().start()), node);
@@ -121,10 +124,14 @@ private static final String OUTAGE = "outage";
                                             .formatted(next().title()));
                     job.setMark(LOST_CONTENT, "yes");
                 }
-                if (!step.swapsForward() && job.store().content().isEmpty() && leaving().runs().test(now)) {
- // a rollback in a job of its own has no reading yet to compare with
- new ContentGate(observer, job, step, true).pass(); }
- sequence.closeSingle(node); saveRecords(node);
+                if (!step.swapsForward()
+                        && job.store().content().isEmpty()
+                        && leaving().runs().test(now)) {
+                    // a rollback in a job of its own has no reading yet to compare with
+                    new ContentGate(observer, job, step, true).pass();
+                }
+                sequence.closeSingle(node);
+                saveRecords(node);
                 job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
             }
             sequence.stop(leaving(), node);
@@ -139,12 +146,16 @@ private static final String OUTAGE = "outage";
         job.setMark(JobProgress.ANSWERED, "yes");
         watcher.follow(coming().start(), node);
         if (isSingle()) {
-            gate.awaitReady(step); sequence.reopenSingle(node);
+            gate.awaitReady(step);
+            sequence.reopenSingle(node);
         }
         if (job.mark(STOPPED_AT).isPresent() && job.mark(OUTAGE).isEmpty()) {
- long millis = observer.ticker().nowMs() - Long.parseLong(job.mark(STOPPED_AT).orElseThrow());
- job.setMark(OUTAGE, Long.toString((millis + 999) / 1000)); }
- String summary = job.mark(OUTAGE).map("; no server answered for %s s"::formatted).orElse("");
+            long millis =
+                    observer.ticker().nowMs() - Long.parseLong(job.mark(STOPPED_AT).orElseThrow());
+            job.setMark(OUTAGE, Long.toString((millis + 999) / 1000));
+        }
+        String summary =
+                job.mark(OUTAGE).map("; no server answered for %s s"::formatted).orElse("");
         if (step.kind() == Step.Kind.RETURN) {
             // the old home has the lock of the job that stopped its server
             observer.await(

@@ -35,6 +35,6 @@ public interface SwapClient {
 
     void reloadConfigsIf2x(String address) throws IOException;
 
-/** Stores a switch for the whole cluster. */
-void storeSwitch(String address, String name, String value) throws IOException;
+    /** Stores a switch for the whole cluster. */
+    void storeSwitch(String address, String name, String value) throws IOException;
 }

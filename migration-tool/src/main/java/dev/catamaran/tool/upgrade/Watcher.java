@@ -135,7 +135,9 @@ final class Watcher implements Observer.Alarm {
     }
 
     /** For instances that were missing only while no client could reach any server. */
-    synchronized void forgetAbsences(Set<String> instances) { absences = absences.without(instances); returnedInStep.keySet().removeAll(instances);
+    synchronized void forgetAbsences(Set<String> instances) {
+        absences = absences.without(instances);
+        returnedInStep.keySet().removeAll(instances);
     }
 
     void unfollow() {

@@ -211,15 +211,17 @@ class ContentGateTest {
                 .accepts(plain);
     }
 
-@Test void aStaleCopyOfTheDefaultNamespaceDoesNotPassForAPublish() {
- Simulation single = SwapTest.single(1);
- single.cluster.swaps.begin("2.2.3", "3.0.3");
- ContentKey config = ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "quiet.yaml"));
- single.cluster.content.items.put(config, "current");
- single.until = Optional.of("prove");
- single.upgrade();
- single.until = Optional.empty();
- single.cluster.content.items.put(config, "older");
- single.cluster.content.staleCopies = true;
- assertThat(single.upgrade().message()).contains("quiet.yaml has another MD5"); }
+    @Test
+    void aStaleCopyOfTheDefaultNamespaceDoesNotPassForAPublish() {
+        Simulation single = SwapTest.single(1);
+        single.cluster.swaps.begin("2.2.3", "3.0.3");
+        ContentKey config = ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "quiet.yaml"));
+        single.cluster.content.items.put(config, "current");
+        single.until = Optional.of("prove");
+        single.upgrade();
+        single.until = Optional.empty();
+        single.cluster.content.items.put(config, "older");
+        single.cluster.content.staleCopies = true;
+        assertThat(single.upgrade().message()).contains("quiet.yaml has another MD5");
+    }
 }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The config database of a {@link SimulatedCluster}, to which an application keeps publishing. */
-final class SimulatedContent implements ContentClient { 
+final class SimulatedContent implements ContentClient {
     static final ContentKey CONFIG =
             ContentKey.of(ContentKey.Type.CONFIG, List.of("shop", "G", "quiet.yaml"));
     private static final ContentKey BUSY =
@@ -26,7 +26,8 @@ final class SimulatedContent implements ContentClient {
     /** Says which servers use another, empty database. */
     Predicate<SimulatedCluster.Machine> isOnEmptyDatabase = server -> false;
 
-    boolean unreadable; boolean staleCopies;
+    boolean unreadable;
+    boolean staleCopies;
 
     private final SimulatedCluster cluster;
     private final Map<ConfigKey, ConfigClient.HistoryEntry> history = new HashMap<>();
@@ -94,5 +95,8 @@ final class SimulatedContent implements ContentClient {
         return digests;
     }
 
-@Override public boolean hasStaleCopy(String address, ConfigKey config) { return staleCopies; }
+    @Override
+    public boolean hasStaleCopy(String address, ConfigKey config) {
+        return staleCopies;
+    }
 }

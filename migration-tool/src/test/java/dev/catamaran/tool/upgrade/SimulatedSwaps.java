@@ -185,5 +185,10 @@ final class SimulatedSwaps implements SwapClient {
         }
     }
 
-@Override public void storeSwitch(String address, String name, String value) throws IOException { if (name.equals("healthCheckEnabled")) { cluster.storeChecks(address, Boolean.parseBoolean(value)); } }
+    @Override
+    public void storeSwitch(String address, String name, String value) throws IOException {
+        if (name.equals("healthCheckEnabled")) {
+            cluster.storeChecks(address, Boolean.parseBoolean(value));
+        }
+    }
 }

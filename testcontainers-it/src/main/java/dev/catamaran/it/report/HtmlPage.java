@@ -127,6 +127,8 @@ final class HtmlPage {
                 .append(text(cell.text()))
                 .append("<small>")
                 .append(Words.time(cell.seconds()))
+                .append(", ")
+                .append(text(cell.builds()))
                 .append("</small></td>");
     }
 

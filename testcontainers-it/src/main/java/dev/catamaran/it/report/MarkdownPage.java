@@ -60,7 +60,7 @@ final class MarkdownPage {
     }
 
     private static String cellText(Cell cell) {
-        String text = cell.text() + ", " + Words.time(cell.seconds());
+        String text = cell.text() + ", " + Words.time(cell.seconds()) + ", " + cell.builds();
         return cell.result() == Trial.Result.FAILED ? "**" + text + "**" : text;
     }
 

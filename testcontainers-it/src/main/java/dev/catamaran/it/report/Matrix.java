@@ -105,6 +105,11 @@ record Matrix(List<Trial> trials) {
             return trials.stream().mapToLong(Trial::seconds).sum();
         }
 
+        /** The commits or fingerprints that its tests ran on. */
+        String builds() {
+            return String.join(", ", trials.stream().map(Trial::build).distinct().toList());
+        }
+
         /** For example {@code 2 passed, 1 not run}. */
         String text() {
             StringBuilder text = new StringBuilder();

@@ -55,11 +55,7 @@ final class Words {
     /** Markup that tells how to run a suite. */
     static String notInThisRun(Suite suite) {
         String command =
-                switch (suite) {
-                    case FIGURES -> "mvn -B verify -Pfigures";
-                    case YOUR_SERVERS -> "release/check -Dit.excluded=figures";
-                    default -> "release/check";
-                };
+                suite == Suite.FIGURES ? "mvn -B verify -Pfigures" : "mvn -B verify -Pfull";
         return "not in this run; <code>%s</code> has it".formatted(command);
     }
 

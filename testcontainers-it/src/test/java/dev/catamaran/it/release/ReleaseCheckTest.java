@@ -21,7 +21,7 @@ class ReleaseCheckTest {
             case "$*" in
             *maven.test.skip*)
                 cd target
-                mkdir catamaran
+                mkdir -p catamaran
                 echo built >catamaran/server.jar
                 tar -czf catamaran-0.tar.gz catamaran
                 sha256sum catamaran-0.tar.gz >catamaran-0.tar.gz.sha256
@@ -78,14 +78,19 @@ class ReleaseCheckTest {
     }
 
     @Test
-    void resultsOfAnotherProductAreRefused() throws Exception {
+    void aChangedProductGetsANewArchiveAndKeepsTheResults() throws Exception {
+        Path out = folder.resolve("clone/target/release-check");
         check("--only", "OneIT").succeeded();
-        Files.writeString(folder.resolve("clone/target/release-check/commit"), "00000000");
+        Path result =
+                Files.writeString(
+                        Files.createDirectory(out.resolve("trials")).resolve("a.json"), "{}");
+        assertThat(check("--only", "OneIT").succeeded()).doesNotContain("building");
+        Files.writeString(out.resolve("commit"), "00000000");
 
-        Output output = check("--only", "OneIT");
+        assertThat(check("--only", "OneIT").succeeded()).contains("building the archive");
 
-        assertThat(output.exit()).as(output.text()).isEqualTo(3);
-        assertThat(output.text()).contains("results of commit 00000000");
+        assertThat(result).exists();
+        assertThat(out.resolve("commit")).content().doesNotContain("00000000");
     }
 
     @ParameterizedTest

@@ -72,7 +72,7 @@ final class Build {
             return new Pages(
                     Path.of(System.getProperty(FOLDER, "target/compatibility")).toAbsolutePath(),
                     isReleaseCheck() ? "commit " + COMMIT : fingerprint(root),
-                    PassedBefore.spansBuilds());
+                    isReleaseCheck() || PassedBefore.spansBuilds());
         } catch (IOException e) {
             throw new UncheckedIOException("no fingerprint of this build", e);
         }

@@ -67,7 +67,9 @@ class PagesTest {
         assertThat(MarkdownPage.of(matrix))
                 .contains(
                         "0 not run, on commit abc",
-                        "| " + upgrade + " | 1 passed, 7 s | not run | not run | not run |",
+                        "| "
+                                + upgrade
+                                + " | 1 passed, 7 s, commit abc | not run | not run | not run |",
                         "| `a` | passed | a lost write |");
         assertThat(HtmlPage.of(matrix)).contains(upgrade, "Passed after a failure", "a lost write");
     }

@@ -30,11 +30,15 @@ final class PassedBefore implements ExecutionCondition {
                 && Build.pages()
                         .find(id + Build.options())
                         .filter(trial -> trial.result() == Trial.Result.PASSED)
+                        .filter(
+                                trial ->
+                                        spansBuilds()
+                                                || trial.build().equals(Build.pages().build()))
                         .isPresent();
     }
 
-    /** Whether the results of other builds are kept. */
+    /** Whether a pass on another build spares a test. */
     static boolean spansBuilds() {
-        return System.getProperty(RESUME, "").equals("any") && !Build.isReleaseCheck();
+        return System.getProperty(RESUME, "").equals("any");
     }
 }

@@ -57,7 +57,8 @@ class NacosServerIT {
     }
 
     @Test
-    @Tag("full") void healthChecksProbeLoopbackAddressesOnly() throws Exception {
+    @Tag("full")
+    void healthChecksProbeLoopbackAddressesOnly() throws Exception {
         assertProbesLoopbackOnly(RealServers.nacos("2.5.0"));
     }
 

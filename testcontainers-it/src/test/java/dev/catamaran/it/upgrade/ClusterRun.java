@@ -285,8 +285,11 @@ abstract class ClusterRun {
         return new HostsFigures(List.copyOf(observations));
     }
 
-    /** Runs the driver to its end with no undo, probes in JRAFT and afterwards, and audits. */
-    void upgradeToTheEnd() throws IOException {
+    /**
+     * Runs the driver to its end with no undo, probes in JRAFT and afterwards, audits, and returns
+     * its output.
+     */
+    String upgradeToTheEnd() throws IOException {
         long from = System.currentTimeMillis();
         AtomicBoolean probed = new AtomicBoolean();
         Tool ended =
@@ -306,6 +309,7 @@ abstract class ClusterRun {
         audit();
         softly.assertThat(probed).as("probed during the upgrade").isTrue();
         softly.assertThat(ended.text().contains("undoing")).as("a step was undone").isFalse();
+        return ended.text();
     }
 
     private boolean allInJraft(HostsFigures figures) {

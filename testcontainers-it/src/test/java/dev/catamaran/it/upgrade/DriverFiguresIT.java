@@ -3,6 +3,7 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static dev.catamaran.it.upgrade.HostsUpgradeIT.stock;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
@@ -32,8 +33,8 @@ class DriverFiguresIT {
     private record Gate(double seconds, long megabytes) {}
 
     @Test
-    void besideAnEarlierRelease() throws IOException {
-        Path earlier = HostsSupplies.path("catamaran.it.earlier-release", "");
+    void besideAnEarlierRelease() throws IOException, InterruptedException {
+        Path earlier = HostsSupplies.releaseIn(ReleasedBuild.THIRD.checkout());
         HostsRun.play(
                 "driver-figures",
                 stock("1.4.1", HostsUpgradeIT.OLD_FORM_SIZE, "logins=off"),

@@ -41,7 +41,11 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
 
     /** The release archive that the build has packed. */
     static Path release() throws IOException {
-        try (Stream<Path> files = Files.list(root().resolve("target"))) {
+        return releaseIn(root());
+    }
+
+    static Path releaseIn(Path checkout) throws IOException {
+        try (Stream<Path> files = Files.list(checkout.resolve("target"))) {
             return files.filter(file -> file.toString().matches(".*/catamaran-[^/]*\\.tar\\.gz"))
                     .findFirst()
                     .orElseThrow(() -> new IOException("no release archive; run mvn package"));

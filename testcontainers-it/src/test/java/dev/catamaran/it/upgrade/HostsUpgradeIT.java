@@ -1,8 +1,10 @@
 package dev.catamaran.it.upgrade;
 
+import java.nio.file.Path;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
@@ -88,6 +90,29 @@ class HostsUpgradeIT {
                     run.upgradeToTheEnd();
                     run.assertUndisturbed(run.figures());
                     run.assertAfterCleanupAndReboot("3.0.3", Hosts.NUMBERS);
+                });
+    }
+
+    /** The pause leaves a member and a companion of the released build beside two Nacos 1.x. */
+    @Test
+    @Upgrades(value = "staged, 1.4.1 to 2.5", on = UpgradePlatform.HOSTS)
+    void finishesAJobOfTheLastRelease() throws IOException, InterruptedException {
+        Path released = HostsSupplies.releaseIn(ReleasedBuild.THIRD.checkout());
+        HostsRun.play(
+                "paused-job",
+                stock("1.4.1", OLD_FORM_SIZE, "logins=file"),
+                run -> {
+                    run.probe("before");
+                    run.driver.use(released);
+                    init(run);
+                    run.driver.expect(0, "upgrade", FILE, "--until", "catamaran-1");
+                    long from = System.currentTimeMillis();
+                    run.driver.use(HostsSupplies.release());
+                    run.softly.assertThat(run.upgradeToTheEnd()).contains("resuming job");
+                    assertEndsOnNacos2(run);
+                    run.assertNothingLost();
+                    run.noteFigures("this build", from);
+                    run.assertUndisturbed(run.figures().since(from));
                 });
     }
 

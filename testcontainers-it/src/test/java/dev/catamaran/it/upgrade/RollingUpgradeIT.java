@@ -59,7 +59,7 @@ class RollingUpgradeIT {
                     run.driver.keepLayout();
                     run.driver.keepDefaultSettle();
                     init(run, TARGET);
-                    undoABadNode(run);
+                    undoABadNode(run, "2.0.3");
                     long from = System.currentTimeMillis();
                     killWhilePushesAreHeld(run);
                     run.softly.assertThat(rollAndJudge(run, from)).contains("resuming job");
@@ -148,6 +148,7 @@ class RollingUpgradeIT {
                     run.driver.keepLayout();
                     run.prepareRoll();
                     init(run, LAST);
+                    undoABadNode(run, "2.2.3");
                     run.roll(LAST);
                     Hosts.NUMBERS.forEach(run::assertConsole);
                 });
@@ -295,7 +296,7 @@ class RollingUpgradeIT {
     }
 
     /** The first new server starts, and then ends. No check can see the fault. */
-    private static void undoABadNode(HostsRun run) throws IOException {
+    private static void undoABadNode(HostsRun run, String source) throws IOException {
         long from = System.currentTimeMillis();
         String dropIn = "/etc/systemd/system/nacos.service.d";
         for (int host : Hosts.NUMBERS) {
@@ -306,7 +307,7 @@ class RollingUpgradeIT {
                     : >/run/fault-times
                     cat >%1$s/fault.conf <<'END'
                     [Service]
-                    ExecStartPost=+systemd-run sh -c 'grep -q catamaran.env /opt/nacos/bin/startup.sh || exit 0; until curl -fs %2$s:8848/nacos/v1/ns/operator/metrics; do sleep 1; done; sleep 5; date +%%%%s000 >/run/fault-times; systemctl kill --kill-who=main -s KILL nacos'
+                    ExecStartPost=+systemd-run sh -c 'grep -q catamaran.env /opt/nacos/bin/startup.sh || exit 0; until curl -fs %2$s:8848/nacos/v1/ns/operator/metrics || curl -fs %2$s:8848/nacos/v3/admin/core/state; do sleep 1; done; sleep 5; date +%%%%s000 >/run/fault-times; systemctl kill --kill-who=main -s KILL nacos'
                     Restart=no
                     END
                     systemctl daemon-reload
@@ -323,7 +324,7 @@ class RollingUpgradeIT {
                     }
                     return ended;
                 });
-        run.assertRelease("2.0.3");
+        run.assertRelease(source);
         run.judgeRoll("the undo", from);
         assertEnabledUnits(run, "nacos");
     }

@@ -98,7 +98,7 @@ class SingleServerIT {
                 stock("2.2.3", FORM_SIZE, "logins=file", "mode=standalone"),
                 run -> {
                     run.driver.keepLayout();
-                    
+
                     run.addGrpcApplications();
                     new SingleServerScenario(run, SERVER, "2.2.3", "3.1.0")
                             .upgrade(run.initOptions("3.1.0"));

@@ -46,13 +46,14 @@ record SingleServerScenario(ClusterRun run, String server, String version, Strin
         this(run, server, version, "2.5.1");
     }
 
-    private static final String READ_DEFAULT_NAMESPACE = """
-        for name in application.yaml large.txt %E8%AE%A2%E5%8D%95.yaml; do
-          content=$(call GET "cs/configs?group=DEFAULT_GROUP&dataId=$name"); echo "$content" | md5sum
-        done
-        """;
+    private static final String READ_DEFAULT_NAMESPACE =
+            """
+            for name in application.yaml large.txt %E8%AE%A2%E5%8D%95.yaml; do
+              content=$(call GET "cs/configs?group=DEFAULT_GROUP&dataId=$name"); echo "$content" | md5sum
+            done
+            """;
 
-private String shell(String script) throws IOException {
+    private String shell(String script) throws IOException {
         ProcessBuilder bash =
                 run.asOperator(List.of("bash", "-ec", CALL.formatted(server) + script));
         bash.environment().put("PASSWORD", Logins.PASSWORD);
@@ -104,7 +105,12 @@ private String shell(String script) throws IOException {
         run.audit();
 
         run.driver.expect(0, "export", "--from-live=http://" + server, PARTS, "--out=before.jsonl");
-        String served = shell(READ_DEFAULT_NAMESPACE); run.driver.expect(0, "upgrade", FILE, "--yes"); run.softly.assertThat(shell(READ_DEFAULT_NAMESPACE)).as("the default namespace").isEqualTo(served);
+        String served = shell(READ_DEFAULT_NAMESPACE);
+        run.driver.expect(0, "upgrade", FILE, "--yes");
+        run.softly
+                .assertThat(shell(READ_DEFAULT_NAMESPACE))
+                .as("the default namespace")
+                .isEqualTo(served);
         Map<String, String> login =
                 Map.of("CATAMARAN_TO_USER", Hosts.ADMIN, "CATAMARAN_TO_PASSWORD", Logins.PASSWORD);
         Tool verify =
@@ -112,9 +118,14 @@ private String shell(String script) throws IOException {
                         login, running -> {}, "verify", "before.jsonl", "http://" + server, PARTS);
         verify.text().lines().forEach(run::note);
         if (target.startsWith("3.")) {
- // the export also has the copies that the first Nacos 3 left under the ID public
- run.softly.assertThat(verify.text().lines().filter(line -> line.matches("[-+~] .*"))).isNotEmpty().allMatch(line -> line.startsWith("- config public/"));
- } else { run.softly.assertThat(verify.awaitExit()).as("verify").isZero(); }
+            // the export also has the copies that the first Nacos 3 left under the ID public
+            run.softly
+                    .assertThat(verify.text().lines().filter(line -> line.matches("[-+~] .*")))
+                    .isNotEmpty()
+                    .allMatch(line -> line.startsWith("- config public/"));
+        } else {
+            run.softly.assertThat(verify.awaitExit()).as("verify").isZero();
+        }
         run.assertNothingLost();
     }
 }

@@ -67,9 +67,9 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
             "      --to nacos-server-2.5.1.tar.gz",
-            "  catamaran upgrade init --container nacos --image catamaran:0.2.0 \\",
+            "  catamaran upgrade init --container nacos --image catamaran:0.3.0 \\",
             "      --to-image nacos/nacos-server:v2.5.1",
-            "  catamaran upgrade init --statefulset nacos --image catamaran:0.2.0 \\",
+            "  catamaran upgrade init --statefulset nacos --image catamaran:0.3.0 \\",
             "      --to-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
             "",
@@ -270,7 +270,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
                                 "",
                                 "no-way",
                                 "example commands serve only a cluster of 1.x",
-                                "give --ssh, --compose or --statefulset"));
+                                "give --ssh, --container, --compose, --statefulset or"
+                                        + " --deployment"));
             }
             Finding.ofVia(way, via).ifPresent(findings::add);
         }

@@ -313,10 +313,22 @@ public record ServerApi(Transport transport, ServerKind kind) {
         return switchCall("check", on);
     }
 
-    private ServerCall switchCall(String entry, Object value) { return ServerCall.of("PUT", kind.isV3() ? SWITCHES_V3 : SWITCHES).inQuery("entry", entry).inQuery("value", value.toString()); }
+    private ServerCall switchCall(String entry, Object value) {
+        return ServerCall.of("PUT", kind.isV3() ? SWITCHES_V3 : SWITCHES)
+                .inQuery("entry", entry)
+                .inQuery("value", value.toString());
+    }
 
-/** Stores a switch, named as {@link #switches} shows it. */
-public void storeSwitch(String name, String value) throws IOException { transport.send(switchCall(Map.of("healthCheckEnabled", "check", "distroEnabled", "distro").getOrDefault(name, name), value)).requireOk(); }
+    /** Stores a switch, named as {@link #switches} shows it. */
+    public void storeSwitch(String name, String value) throws IOException {
+        transport
+                .send(
+                        switchCall(
+                                Map.of("healthCheckEnabled", "check", "distroEnabled", "distro")
+                                        .getOrDefault(name, name),
+                                value))
+                .requireOk();
+    }
 
     /** The answer of its route for Prometheus, which is off by default. */
     public ServerReply prometheus() throws IOException {

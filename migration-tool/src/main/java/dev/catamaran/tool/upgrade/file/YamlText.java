@@ -25,6 +25,7 @@ public final class YamlText {
 
     /** A text or a list of texts as JSON, which is YAML too. */
     public static String quoted(Object value) {
-        return JsonMapper.shared().writeValueAsString(value instanceof List<?> ? value : value.toString());
+        return JsonMapper.shared()
+                .writeValueAsString(value instanceof List<?> ? value : value.toString());
     }
 }

@@ -171,7 +171,8 @@ final class HostFindings {
                         new Finding(
                                 host.address(),
                                 "port-in-use",
-                                "a program listens at the port for the console of Nacos 3.x, by default 8080",
+                                "a program listens at the port for the console of Nacos 3.x, by"
+                                        + " default 8080",
                                 "end that program, or set nacos.console.port in"
                                         + " conf/application.properties of the old home"))
                 : Optional.empty();

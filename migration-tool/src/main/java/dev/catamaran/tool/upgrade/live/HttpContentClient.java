@@ -117,8 +117,14 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
         return configs(address).read(config).map(read -> Release.md5Of(read.content()));
     }
 
-@Override public boolean hasStaleCopy(String address, ConfigKey config) throws IOException {
- Set<String> md5s = new HashSet<>();
- for (ConfigPages pages = configs(address).pagesOfAllNamespaces(); pages.hasNext(); ) { pages.next().stream().filter(row -> row.key().equals(config)).forEach(row -> md5s.add(row.md5())); }
- return md5s.size() > 1; }
+    @Override
+    public boolean hasStaleCopy(String address, ConfigKey config) throws IOException {
+        Set<String> md5s = new HashSet<>();
+        for (ConfigPages pages = configs(address).pagesOfAllNamespaces(); pages.hasNext(); ) {
+            pages.next().stream()
+                    .filter(row -> row.key().equals(config))
+                    .forEach(row -> md5s.add(row.md5()));
+        }
+        return md5s.size() > 1;
+    }
 }

@@ -164,5 +164,8 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
         }
     }
 
-@Override public void storeSwitch(String address, String name, String value) throws IOException { api(address).storeSwitch(name, value); }
+    @Override
+    public void storeSwitch(String address, String name, String value) throws IOException {
+        api(address).storeSwitch(name, value);
+    }
 }

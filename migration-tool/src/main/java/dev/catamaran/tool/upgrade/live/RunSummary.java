@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.live;
 
-import java.util.Set;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,10 +15,9 @@ import java.util.stream.Stream;
 final class RunSummary {
     private static final String OUTAGE = "no server answered for";
 
-/** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
+    /** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
     private static final Pattern GAP =
-            Pattern.compile(
-                    "; (" + OUTAGE + "|[\\w ]+ waited or failed for about) (\\d{1,9}) s");
+            Pattern.compile("; (" + OUTAGE + "|[\\w ]+ waited or failed for about) (\\d{1,9}) s");
 
     private RunSummary() {}
 
@@ -57,8 +56,10 @@ final class RunSummary {
                         gap ->
                                 longest.merge(
                                         gap.group(1), Integer.parseInt(gap.group(2)), Math::max));
-        if (longest.containsKey(OUTAGE)) { longest.keySet().retainAll(Set.of(OUTAGE)); }
-boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
+        if (longest.containsKey(OUTAGE)) {
+            longest.keySet().retainAll(Set.of(OUTAGE));
+        }
+        boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
         long brief =
                 events.stream().filter(event -> event.kind() == Event.Kind.DISTURBANCE).count();
         return "the driver's probes saw %s and %d brief disturbance%s."

@@ -35,7 +35,8 @@ public record Content(
      */
     public Set<ContentKey> differingIn(Content later, boolean mergesPublic) {
         return items.entrySet().stream()
-                .filter(item -> !later.unavailable.contains(item.getKey().type())).filter(item -> !mergesPublic || !isCopy(item.getKey()))
+                .filter(item -> !later.unavailable.contains(item.getKey().type()))
+                .filter(item -> !mergesPublic || !isCopy(item.getKey()))
                 .filter(
                         item ->
                                 !later.md5(item.getKey(), mergesPublic)
@@ -44,10 +45,22 @@ public record Content(
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** After a rollback from Nacos 3.x, its copies of the default namespace remain, and the originals count. */
-private boolean isCopy(ContentKey key) { return key.config().filter(config -> config.namespace().equals(ConfigKey.PUBLIC)).map(config -> ContentKey.of(key.type(), List.of("", config.group(), config.dataId()))).filter(items::containsKey).isPresent(); }
+    /**
+     * After a rollback from Nacos 3.x, its copies of the default namespace remain, and the
+     * originals count.
+     */
+    private boolean isCopy(ContentKey key) {
+        return key.config()
+                .filter(config -> config.namespace().equals(ConfigKey.PUBLIC))
+                .map(
+                        config ->
+                                ContentKey.of(
+                                        key.type(), List.of("", config.group(), config.dataId())))
+                .filter(items::containsKey)
+                .isPresent();
+    }
 
-/** The value of an item; empty if it is missing. */
+    /** The value of an item; empty if it is missing. */
     public Optional<String> md5(ContentKey key, boolean mergesPublic) {
         if (items.containsKey(key) || !mergesPublic) {
             return Optional.ofNullable(items.get(key));

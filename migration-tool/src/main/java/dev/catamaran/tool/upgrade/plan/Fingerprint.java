@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade.plan;
 
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * How a node treats its clients: the outcome of each probe by the probe's name, such as {@code
@@ -45,11 +45,23 @@ public record Fingerprint(Map<String, String> probes) {
         return new Fingerprint(shared);
     }
 
-    /** The switches that a node shows otherwise and that are not accepted, with their values here. */
-public Map<String, String> switchesChangedIn(Fingerprint now, Set<String> accepted) {
- return probes.entrySet().stream().filter(probe -> probe.getKey().startsWith(SWITCH) && !accepted.contains(probe.getKey()) && !probe.getValue().equals(now.probes.get(probe.getKey()))).collect(Collectors.toMap(probe -> probe.getKey().substring(SWITCH.length()), Map.Entry::getValue)); }
+    /**
+     * The switches that a node shows otherwise and that are not accepted, with their values here.
+     */
+    public Map<String, String> switchesChangedIn(Fingerprint now, Set<String> accepted) {
+        return probes.entrySet().stream()
+                .filter(
+                        probe ->
+                                probe.getKey().startsWith(SWITCH)
+                                        && !accepted.contains(probe.getKey())
+                                        && !probe.getValue().equals(now.probes.get(probe.getKey())))
+                .collect(
+                        Collectors.toMap(
+                                probe -> probe.getKey().substring(SWITCH.length()),
+                                Map.Entry::getValue));
+    }
 
-public boolean checksAre(boolean on) {
+    public boolean checksAre(boolean on) {
         return Boolean.toString(on).equals(probes.get(HEALTH_CHECKS));
     }
 

@@ -34,6 +34,10 @@ public record Absences(Set<String> live, Map<String, Long> sinceMs, Map<String, 
         return new Absences(now, away, back);
     }
 
-/** Forgets that these instances were away. */
-public Absences without(Set<String> instances) { Map<String, Long> away = new HashMap<>(sinceMs); away.keySet().removeAll(instances); return new Absences(live, away, Map.of()); }
+    /** Forgets that these instances were away. */
+    public Absences without(Set<String> instances) {
+        Map<String, Long> away = new HashMap<>(sinceMs);
+        away.keySet().removeAll(instances);
+        return new Absences(live, away, Map.of());
+    }
 }
