@@ -23,7 +23,7 @@ public interface RestartClient {
      */
     List<String> introducePeers(String address, List<String> peers) throws IOException;
 
-    /** Has a server of 2.x notice at its next report that a peer refuses connections. */
+    /** Has a server of 2.x or 3.x notice at its next report that a peer refuses connections. */
     void probeStoppedPeer(String address, String peer) throws IOException;
 
     /** Has a member relay no config call to this server; an empty one ends that. */

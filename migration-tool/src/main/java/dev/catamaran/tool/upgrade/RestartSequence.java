@@ -136,7 +136,10 @@ final class RestartSequence {
 
     /** Until its peers count a stopped server as down, they forward HTTP writes to it. */
     private void hastenDetection(String node) {
-        for (String peer : observer.state().runningBesides(Software.NACOS_2, node)) {
+        ClusterState cluster = observer.state();
+List<String> peers = new ArrayList<>(cluster.runningBesides(Software.NACOS_2, node));
+peers.addAll(cluster.runningBesides(Software.NACOS_3, node));
+for (String peer : peers) {
             try {
                 observer.cluster().restarts().probeStoppedPeer(peer, node);
             } catch (IOException e) {

@@ -22,6 +22,7 @@ public record ClusterApi(Transport transport, ServerKind kind) {
     static final String SELF_V3 = "/v3/admin/core/cluster/node/self";
     private static final String GRPC_REPORTS = "grpcReportEnabled";
     private static final String NODES = "/v1/core/cluster/nodes";
+private static final String NODES_V3 = "/v3/admin/core/cluster/node/list";
 
     /**
      * A raft group as one server sees it.
@@ -93,7 +94,7 @@ public record ClusterApi(Transport transport, ServerKind kind) {
 
     /** The member list; empty after a bad answer, which servers before 1.3 give too. */
     public Optional<List<Node>> nodes() throws IOException {
-        JsonNode list = get(kind.isV3() ? "/v3/admin/core/cluster/node/list" : NODES).path("data");
+        JsonNode list = get(kind.isV3() ? NODES_V3 : NODES).path("data");
         return list.isArray()
                 ? Optional.of(list.valueStream().map(Node::of).toList())
                 : Optional.empty();
@@ -146,12 +147,12 @@ public record ClusterApi(Transport transport, ServerKind kind) {
     }
 
     /**
-     * Has this server of 2.x send its next report to a stopped peer over HTTP. One refused
+     * Has this server of 2.x or 3.x send its next report to a stopped peer over HTTP. One refused
      * connection then marks the peer as down, where gRPC takes four failures. The peer's own next
      * report ends this.
      */
     public void probeOverHttp(String peer) throws IOException {
-        for (JsonNode entry : get(NODES).path("data")) {
+        for (JsonNode entry : get(kind.isV3() ? NODES_V3 : NODES).path("data")) {
             Node node = Node.of(entry);
             List<JsonNode> flags =
                     Stream.of(entry, entry.at("/abilities/remoteAbility"))
@@ -165,10 +166,10 @@ public record ClusterApi(Transport transport, ServerKind kind) {
         }
     }
 
-    private void report(JsonNode report) throws IOException {
-        transport
-                .send(ServerCall.of("POST", "/v1/core/cluster/report").jsonBody(report.toString()))
-                .requireOk();
+    /** Nacos 3.x takes reports only from servers, but its admin API does the same. */
+private void report(JsonNode report) throws IOException {
+ServerCall call = kind.isV3() ? ServerCall.of("PUT", NODES_V3).jsonBody("[" + report + "]") : ServerCall.of("POST", "/v1/core/cluster/report").jsonBody(report.toString());
+transport.send(call).requireOk();
     }
 
     /** Asks the group's leader to hand over to this raft address. A refusal has status 200 too. */
