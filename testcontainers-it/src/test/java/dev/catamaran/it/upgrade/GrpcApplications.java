@@ -48,7 +48,9 @@ final class GrpcApplications {
                 steady.add(ip + ":8080");
             }
         }
-        for (String service : SERVICES) {
+        // a subscriber of Nacos 2.2 can miss an instance that is replicated at the same moment
+new Recorder().idle(Duration.ofSeconds(5));
+for (String service : SERVICES) {
             consumer.subscribe(
                     service,
                     instances -> {

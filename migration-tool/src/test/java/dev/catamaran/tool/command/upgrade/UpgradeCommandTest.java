@@ -71,7 +71,7 @@ class UpgradeCommandTest {
         String compose = "--compose=" + folder.resolve("none.yaml");
 
         assertThat(run("upgrade", "init", compose, "--image=a:1")).isEqualTo(2);
-        assertThat(said.toString()).contains("--nacos2-image");
+        assertThat(said.toString()).contains("--to-image");
         assertThat(run("upgrade", "init", compose, "--image=a:1", "--nacos2-image=b:2"))
                 .isEqualTo(2);
         assertThat(said.toString()).contains("none.yaml is not a file");
