@@ -315,7 +315,7 @@ final class HostFindings {
         if (facts.number("memory-mb") < neededMb && !facts.is("runs-nacos2")) {
             add(
                     "memory",
-                    "%d MB of memory are available; Nacos 2.x on trial%s needs %d"
+                    "%d MB of memory are available; the target on trial%s needs %d"
                             .formatted(
                                     facts.number("memory-mb"),
                                     hasCompanion ? " and as the companion" : "",

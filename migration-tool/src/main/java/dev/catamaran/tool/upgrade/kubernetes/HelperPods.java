@@ -94,7 +94,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
             client.exercise(address, node, settings.report());
         } catch (IOException e) {
             throw new IOException(
-                    "Nacos 2.x with this node's settings: %s. Its log:\n%s"
+                    "the target with this node's settings: %s. Its log:\n%s"
                             .formatted(e.getMessage(), log(name, container, settings.trial())),
                     e);
         } finally {

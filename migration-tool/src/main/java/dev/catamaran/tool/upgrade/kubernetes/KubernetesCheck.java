@@ -263,7 +263,7 @@ final class KubernetesCheck {
             add(
                     "",
                     "settings-differ",
-                    "the pods run with different settings, and Nacos 2.x gets one template",
+                    "the pods run with different settings, and the target gets one template",
                     "replace the pods that predate a change of their settings, one at a time");
         }
         try {

@@ -70,7 +70,7 @@ final class StartupLog {
                         .filter(
                                 line ->
                                         !line.matches(
-                                                "\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos is"
+                                                "\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos .*is"
                                                         + " starting\\.+"))
                         // the banner, whose lines begin with drawing characters
                         .filter(line -> !line.matches("\\s*[,:;|'].*"))

@@ -92,14 +92,14 @@ public record TrialStart(
             } catch (IOException e) {
                 copy.keepLogs();
                 throw new Failure(
-                        "Nacos 2.x of %s: %s. Its logs are in %s"
+                        "the trial server of %s: %s. Its logs are in %s"
                                 .formatted(
                                         node,
                                         log.redacted(String.valueOf(e.getMessage())),
                                         copy.logs()),
                         log.tail());
             }
-            return "Nacos 2.x started with the settings of %s and served %s."
+            return "The target started with the settings of %s and served %s."
                             .formatted(node, login.isNone() ? "a config" : "a login and a config")
                     + compared;
         } catch (Refusal refusal) {
@@ -116,7 +116,7 @@ public record TrialStart(
             }
             if (Ticker.SYSTEM.nowMs() > deadline) {
                 throw new IOException(
-                        "it was not ready after %d minutes: %s"
+                        "it was not ready after %d minutes. If this machine is busy, run again when it has a core to spare. Its last output: %s"
                                 .formatted(START_LIMIT.toMinutes(), log.rootCause()));
             }
             Ticker.SYSTEM.pause(POLL);
