@@ -223,7 +223,10 @@ for (String peer : peers) {
         if (server.isMember()) {
             // a member refuses what it cannot answer yet, and holds the writes that must wait
             fence.open(node);
-        } else if (isCluster()) {
+        } else if (isCluster() && server.isNacos3()) {
+// It answers its peers over gRPC long before its HTTP port opens. They would count it as up, and forward HTTP writes to it.
+fence.restrict(node, Access.HTTP_PEERS);
+} else if (isCluster()) {
             fence.restrict(node, server.isNacos1() ? Access.DRIVER : Access.PEERS);
         }
         if (server.start() == CommandName.START_NACOS2) {

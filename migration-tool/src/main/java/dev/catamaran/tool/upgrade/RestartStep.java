@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -21,12 +22,7 @@ record RestartStep(
     /** Marks that the server did not come back as it should. */
     private static final String FAILED = "failed";
 
-    private static final ManagedServer SERVER =
-            new ManagedServer(
-                    "Nacos",
-                    NodeState::runsNacos2OrLater,
-                    CommandName.START_SAME,
-                    CommandName.STOP_SAME);
+    
 
     void run() throws IOException, StepFailedException, InterruptedException {
         if (job.mark(JobProgress.NODE).isEmpty()) {
@@ -46,16 +42,17 @@ record RestartStep(
             job.forgetCommands(node);
             job.clearMark(FAILED);
         }
-        observer.awaitState(
+        ManagedServer server = new ManagedServer("Nacos", NodeState::runsNacos2OrLater, CommandName.START_SAME, CommandName.STOP_SAME, !observer.state().running(Software.NACOS_3).isEmpty());
+observer.awaitState(
                 "the other nodes to be ready",
                 cluster ->
-                        job.hasRun(SERVER.stop(), node) ? List.of() : cluster.unreadyBesides(node));
+                        job.hasRun(server.stop(), node) ? List.of() : cluster.unreadyBesides(node));
         ExpiryPause pause = new ExpiryPause(observer, job);
         pause.beginForCluster();
         try {
-            sequence.stop(SERVER, node);
-            sequence.start(SERVER, node);
-            sequence.admit(SERVER, node, step);
+            sequence.stop(server, node);
+            sequence.start(server, node);
+            sequence.admit(server, node, step);
         } catch (StepFailedException failed) {
             job.setMark(FAILED, "yes");
             throw new StepFailedException(

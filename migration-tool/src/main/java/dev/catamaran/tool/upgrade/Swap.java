@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -52,16 +54,16 @@ record Swap(
                 release.isEmpty() ? "the old server" : "Nacos " + release,
                 node -> node.runsBefore(step.to()),
                 CommandName.START_OLD,
-                CommandName.STOP_OLD);
+                CommandName.STOP_OLD, isNacos3(release));
     }
 
     private ManagedServer next() {
         return new ManagedServer(
                 "Nacos " + step.to(),
                 node -> node.runsAtLeast(step.to()),
-                CommandName.START_NEW,
-                CommandName.STOP_NEW);
-    }
+                CommandName.START_NEW, CommandName.STOP_NEW, isNacos3(step.to())); }
+
+private static boolean isNacos3(String release) { return MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent(); }
 
     private ManagedServer leaving() {
         return step.swapsForward() ? old() : next();

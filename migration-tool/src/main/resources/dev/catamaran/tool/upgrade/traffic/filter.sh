@@ -2,15 +2,15 @@
 # Keeps callers away from one Nacos server, in an nftables table or an iptables chain of its own.
 # The rules only ever refuse, and expire by themselves. Prints the program that it used, or "none".
 #
-#   action    who may call: everyone, peers or driver; or probe, which changes nothing
-#   port      the HTTP port; gRPC clients use the one 1000 above it
+#   action    who may call: everyone, peers, http_peers or driver; or probe, which changes nothing
+#   port      the HTTP port; gRPC clients use the one 1000 above it, and servers the next
 #   driver    the driver's IP address
 #   peers     the IP addresses of all servers
 #   seconds   the lifetime of the rules
 #   pid       a process whose network namespace gets the rules; empty for this one
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
-name=catamaran_$port grpc=$((port + 1000))
+name=catamaran_$port grpc=$((port + 1000)) between=$((port + 1001))
 iptables=iptables
 [[ $driver != *:* ]] || iptables=ip6tables
 # behind NAT, the node knows the driver by the source of its ssh connection
@@ -37,6 +37,7 @@ nft_rules() {
     echo "add table inet $name"
     echo "add set inet $name ports { type inet_service; flags timeout; }"
     echo "add element inet $name ports { $port timeout ${seconds}s, $grpc timeout ${seconds}s }"
+    [ "$action" != http_peers ] || echo "add element inet $name ports { $between timeout ${seconds}s }"
     echo "add chain inet $name input { type filter hook input priority -10; }"
     for address in $driver; do echo "$rule $(nft_source "$address") tcp dport @ports return"; done
     echo "$rule iif lo tcp dport $port return"
@@ -50,7 +51,7 @@ in_family() {
 }
 
 iptables_rules() {
-    local address reject jump="INPUT -p tcp -m multiport --dports $port,$grpc -j $name"
+    local address reject jump="INPUT -p tcp -m multiport --dports $port,$grpc,$between -j $name"
     reject="-m time --datestop $(date -ud "+$seconds seconds" +%FT%T) -j REJECT --reject-with tcp-reset"
     echo "*filter"
     echo ":$name - [0:0]"
@@ -65,6 +66,7 @@ iptables_rules() {
         for address in $peers; do
             ! in_family "$address" || echo "-A $name -s $address -p tcp --dport $port -j RETURN"
         done
+        [ "$action" = http_peers ] || echo "-A $name -p tcp --dport $between -j RETURN"
         echo "-A $name -p tcp --syn $reject"
     fi
     echo COMMIT
@@ -86,6 +88,6 @@ else
 fi
 case $action in
 everyone) [[ $present != *"$name"* ]] ;;
-peers | driver) [[ $present = *"$name"* ]] ;;
+peers | http_peers | driver) [[ $present = *"$name"* ]] ;;
 esac || { echo "$program did not take the change of $name" >&2 && exit 1; }
 echo $program

@@ -34,8 +34,8 @@ class FilterScriptTest {
         public static void main(String[] none) throws IOException {
             try (ServerSocket http = new ServerSocket(8848, 1000);
                     ServerSocket grpc = new ServerSocket(9848, 1000);
-                    ServerSocket raft = new ServerSocket(7848, 1000)) {
-                System.out.println(List.of(http, grpc, raft));
+                    ServerSocket between = new ServerSocket(9849, 1000); ServerSocket raft = new ServerSocket(7848, 1000)) {
+                System.out.println(List.of(http, grpc, between, raft));
                 System.in.readAllBytes();
             }
         }
@@ -112,7 +112,7 @@ class FilterScriptTest {
                         script.append(
                                 """
                                 ip route replace 10.43.0.1 dev eth0 src 10.43.0.%d
-                                for port in 7848 8848 9848; do (: <>/dev/tcp/10.43.0.1/$port) || echo %s:$port; done
+                                for port in 7848 8848 9848 9849; do (: <>/dev/tcp/10.43.0.1/$port) || echo %s:$port; done
                                 """
                                         .formatted(number, name)));
         return Bash.of(List.of("ip", "netns", "exec", callers, "bash", "-s"))
@@ -130,7 +130,8 @@ class FilterScriptTest {
         assertThat(filter(hidden, "probe", 60)).isEqualTo(program);
         assertThat(refused()).isEmpty();
 
-        filter(hidden, "peers", 60);
+        filter(hidden, "http_peers", 60); assertThat(refused()).containsOnly("client:8848", "client:9848", "client:9849", "peer:9848", "peer:9849");
+filter(hidden, "peers", 60);
         assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:9848");
         filter(hidden, "driver", 60);
         assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:8848", "peer:9848");
