@@ -267,8 +267,7 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
     /** Takes a forward step back. */
     Undo.Result undo(String node, Consumer<String> announce)
             throws IOException, StepFailedException, InterruptedException {
-        if (!job.hasRun(CommandName.STOP_NEW, node)) {
-            Optional<String> obstacle =
+        if (!job.hasRun(CommandName.STOP_NEW, node)) { markIfPeersHaveSeen(node); Optional<String> obstacle =
                     UndoPlan.obstacleToSwap(
                             observer.state(),
                             node,
@@ -285,6 +284,9 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
             pause.beginIfPossible();
         }
         sequence.stop(next(), node);
+if (!job.hasBegun(CommandName.START_OLD, node) && markIfPeersHaveSeen(node)) {
+ job.forget(List.of(CommandName.STOP_NEW, CommandName.START_NEW), node);
+ return new Undo.Result(false, "%s at %s was stopped, but its peers have seen it, and would lock %s out. Go on with the upgrade.".formatted(next().title(), node, old().title())); }
         sequence.start(old(), node);
         admit(old(), node);
         pause.end();
@@ -292,4 +294,12 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
         return new Undo.Result(
                 true, "The step was undone: %s runs %s again.".formatted(node, old().title()));
     }
+
+/** The last Nacos 3.x ends the way back as soon as its peers hear of it, which can be before it answers the driver. */
+private boolean markIfPeersHaveSeen(String node) throws IOException, StepFailedException, InterruptedException {
+ if (step.kind() != Step.Kind.LAST_ROLL || !step.crossesTo3x()) { return false; }
+ for (String peer : observer.state().runningBesides(Software.NACOS_3, node)) {
+  if (isNacos3(observer.retry("the member list of " + peer, Duration.ofSeconds(30), () -> observer.cluster().swaps().listedRelease(peer, node)))) {
+   job.setMark(JobProgress.ANSWERED, "yes"); return true; } }
+ return false; }
 }

@@ -33,6 +33,9 @@ final class SimulatedSwaps implements SwapClient {
     /** Its servers never open their port. */
     String hangingRelease = "";
 
+/** The release that each server has last reported to its peers. */
+private final Map<String, String> reported = new HashMap<>();
+
     String releaseWithAnotherKey = "";
 
     final Set<String> reloaded = new HashSet<>();
@@ -108,7 +111,9 @@ final class SimulatedSwaps implements SwapClient {
         cluster.forbid(
                 cluster.machines.size() > 1 && cluster.storedChecks,
                 "a starting server expires instances");
-        cluster.stopped(machine).version = release;
+        cluster.forbid(release.startsWith("2.") && reported.values().stream().filter(one -> one.startsWith("3.")).count() >= 3, "a server returned to peers that lock it out");
+if (!release.equals(hangingRelease) || cluster.restarts.access(machine.address) != TrafficControl.Access.HTTP_PEERS) { reported.put(machine.address, release); }
+cluster.stopped(machine).version = release;
         machine.hangsAtStart = release.equals(hangingRelease);
         cluster.launch(machine, software(release));
     }
@@ -191,4 +196,6 @@ final class SimulatedSwaps implements SwapClient {
             cluster.storeChecks(address, Boolean.parseBoolean(value));
         }
     }
+
+@Override public String listedRelease(String address, String peer) throws IOException { cluster.reach(address); return reported.getOrDefault(peer, ""); }
 }

@@ -168,4 +168,7 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     public void storeSwitch(String address, String name, String value) throws IOException {
         api(address).storeSwitch(name, value);
     }
+
+@Override public String listedRelease(String address, String peer) throws IOException {
+return nodes.apply(address).cluster().nodes().orElseThrow(() -> new IOException(address + " tells no member list")).stream().filter(one -> one.address().equals(peer)).flatMap(one -> one.version().stream()).findFirst().orElse(""); }
 }
