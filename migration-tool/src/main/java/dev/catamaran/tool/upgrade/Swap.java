@@ -267,13 +267,12 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
     /** Takes a forward step back. */
     Undo.Result undo(String node, Consumer<String> announce)
             throws IOException, StepFailedException, InterruptedException {
-        if (!job.hasRun(CommandName.STOP_NEW, node)) { markIfPeersHaveSeen(node); Optional<String> obstacle =
+        if (!job.hasRun(CommandName.STOP_NEW, node)) { Optional<String> obstacle =
                     UndoPlan.obstacleToSwap(
                             observer.state(),
                             node,
                             step,
-                            job.mark(JobProgress.ANSWERED).isPresent());
-            if (obstacle.isPresent()) {
+                            job.mark(JobProgress.ANSWERED).isPresent() || peersHaveSeen(node)); if (obstacle.isPresent()) {
                 return new Undo.Result(false, "The step was not undone: " + obstacle.get() + ".");
             }
         }
@@ -284,7 +283,7 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
             pause.beginIfPossible();
         }
         sequence.stop(next(), node);
-if (!job.hasBegun(CommandName.START_OLD, node) && markIfPeersHaveSeen(node)) {
+if (!job.hasBegun(CommandName.START_OLD, node) && peersHaveSeen(node)) {
  job.forget(List.of(CommandName.STOP_NEW, CommandName.START_NEW), node);
  return new Undo.Result(false, "%s at %s was stopped, but its peers have seen it, and would lock %s out. Go on with the upgrade.".formatted(next().title(), node, old().title())); }
         sequence.start(old(), node);
@@ -296,10 +295,10 @@ if (!job.hasBegun(CommandName.START_OLD, node) && markIfPeersHaveSeen(node)) {
     }
 
 /** The last Nacos 3.x ends the way back as soon as its peers hear of it, which can be before it answers the driver. */
-private boolean markIfPeersHaveSeen(String node) throws IOException, StepFailedException, InterruptedException {
+private boolean peersHaveSeen(String node) throws StepFailedException, InterruptedException {
  if (step.kind() != Step.Kind.LAST_ROLL || !step.crossesTo3x()) { return false; }
  for (String peer : observer.state().runningBesides(Software.NACOS_3, node)) {
   if (isNacos3(observer.retry("the member list of " + peer, Duration.ofSeconds(30), () -> observer.cluster().swaps().listedRelease(peer, node)))) {
-   job.setMark(JobProgress.ANSWERED, "yes"); return true; } }
+   return true; } }
  return false; }
 }
