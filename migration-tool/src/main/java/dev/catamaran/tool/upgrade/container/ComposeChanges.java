@@ -66,8 +66,7 @@ public final class ComposeChanges {
     /** A health check may hold a secret, so its change is only described. */
     public void noteHealthCheck() {
         remark =
-                " Also change the healthcheck: Nacos 3.x answers it at another path, which docker"
-                        + " inspect shows.";
+                " In the healthcheck, also replace /v1/console/health/ with /v3/admin/core/state/.";
     }
 
     private String shown(String service, String variable, String value) {
@@ -84,7 +83,7 @@ public final class ComposeChanges {
     public String write(SavedFiles saved, String prefix) throws IOException {
         saved.write(
                 prefix + FILE,
-                "# What the upgrade has changed. It holds no secret.\n" + YamlText.of(root));
+                "# What the upgrade has changed. It holds no secret." + remark + "\n" + YamlText.of(root));
         saved.write(prefix + SECRETS, secrets.toString());
         return "To keep your own Compose file, merge %s into it, and append %s to its .env."
                         .formatted(saved.folder().resolve(prefix + FILE), prefix + SECRETS)

@@ -297,7 +297,8 @@ public abstract class EngineCheck {
 
     private boolean isUsable(DockerEngine engine, String image)
             throws IOException, InterruptedException {
-        if (ImageName.floats(image)) {
+        if (image.endsWith(".tar.gz")) { add("", "image", image + " is an archive", "name an image; archives serve only hosts"); return false; }
+if (ImageName.floats(image)) {
             add(
                     "",
                     "floating-image",

@@ -144,7 +144,7 @@ public abstract class EnginePlatform implements ServerControl {
 
     /** For advice, which must not fail. */
     protected String knownTarget() {
-        return releases == null ? "VERSION" : releases.target();
+        try { return target(); } catch (InterruptedException e) { Thread.currentThread().interrupt(); return "VERSION"; } catch (IOException imageIsGone) { return "VERSION"; }
     }
 
     @Override

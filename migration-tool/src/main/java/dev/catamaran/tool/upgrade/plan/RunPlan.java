@@ -26,7 +26,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
         List<String> lines =
                 new ArrayList<>(
                         List.of(
-                                "Plan: from %s to Nacos %s, the %s way"
+                                from.equals("Nacos " + target) ? "Plan: finish the upgrade to " + from : "Plan: from %s to Nacos %s, the %s way"
                                         .formatted(
                                                 from,
                                                 target.isEmpty() ? "2.x" : target,
