@@ -37,9 +37,9 @@ add_system() {
     mkdir -m 1777 "$root/tmp"
     ln -s usr/bin usr/lib usr/lib64 "$root"
     for name in $PROGRAMS; do cp -L "$(PATH=/usr/bin:/bin type -P "$name")" "$root/usr/bin/"; done
-    # RocksDB and Netty bring native libraries in their jars, which need these
+    # RocksDB and Netty bring native libraries in their jars, which need these, and so does MySQL 5.7
     triplet=/usr/lib/$(uname -m)-linux-gnu
-    cp -L --parents -t "$root" "$triplet"/lib{stdc++.so.6,gcc_s.so.1,m.so.6,dl.so.2,rt.so.1,pthread.so.0}
+    cp -L --parents -t "$root" "$triplet"/lib{stdc++.so.6,gcc_s.so.1,m.so.6,dl.so.2,rt.so.1,pthread.so.0,crypt.so.1}
     add_libraries "$root"/usr/bin/*
     tar -C / -c usr/lib/locale/C.utf8 usr/share/zoneinfo | tar -C "$root" -x
     echo 'root:x:0:0::/root:/bin/sh' >"$root/etc/passwd"

@@ -85,7 +85,7 @@ public final class LiveRegistry implements AutoCloseable {
     public RegistryTable readWithEphemeral(
             Predicate<ServiceKey> wanted, Consumer<InstanceRecord> ephemeral) throws IOException {
         Gaps gaps = new Gaps();
-        RegistryScan records = new RegistryScan(reader(gaps), gaps, parallel);
+        RegistryScan records = new RegistryScan(reader(gaps, true), gaps, parallel);
         records.read(wanted, "", Progress.SILENT);
         List<InstanceRecord> instances =
                 records.hasEphemeralInstances()
@@ -154,7 +154,7 @@ public final class LiveRegistry implements AutoCloseable {
 
     /** The keys of all services, also of those that have only ephemeral instances. */
     public Collection<ServiceKey> serviceKeys() throws IOException {
-        return listing(new Gaps()).services();
+        return listing(new Gaps(), true).services();
     }
 
     private RegistryScan survey(Progress progress) throws IOException {
@@ -162,13 +162,13 @@ public final class LiveRegistry implements AutoCloseable {
     }
 
     private RegistryScan survey(Gaps gaps, Progress progress) throws IOException {
-        RegistryScan survey = new RegistryScan(reader(gaps), gaps, parallel);
+        RegistryScan survey = new RegistryScan(reader(gaps, false), gaps, parallel);
         survey.readAll("reading " + server.address(), progress);
         return survey;
     }
 
-    private RegistryReader reader(Gaps gaps) throws IOException {
-        RegistryReader listing = listing(gaps);
+    private RegistryReader reader(Gaps gaps, boolean trustsCount) throws IOException {
+        RegistryReader listing = listing(gaps, trustsCount);
         return switch (kind.generation()) {
             case V1X ->
                     new LegacyRaft(server::once).peerStates().isPresent()
@@ -179,8 +179,8 @@ public final class LiveRegistry implements AutoCloseable {
         };
     }
 
-    private RegistryReader listing(Gaps gaps) {
-        return new CatalogReader(server, kind, alsoNamespaces, parallel, gaps);
+    private RegistryReader listing(Gaps gaps, boolean trustsCount) {
+        return new CatalogReader(server, kind, alsoNamespaces, parallel, gaps, trustsCount);
     }
 
     /**
