@@ -146,9 +146,10 @@ final class CompanionSettings {
             all.putIfAbsent("nacos.core.param.check.enabled", "false");
         }
         if (database.embedded()) {
-// Derby boots within the first connection, for which later releases allow only 3 s
-all.putIfAbsent("db.pool.config.connectionTimeout", "30000"); }
-// Nacos 2.0 turns the metrics route on inside its jar
+            // Derby boots within the first connection, for which later releases allow only 3 s
+            all.putIfAbsent("db.pool.config.connectionTimeout", "30000");
+        }
+        // Nacos 2.0 turns the metrics route on inside its jar
         if (database.process().filter(read -> read.version().startsWith("2.0.")).isPresent()) {
             all.putIfAbsent("management.endpoints.web.exposure.include", "prometheus,health");
         }

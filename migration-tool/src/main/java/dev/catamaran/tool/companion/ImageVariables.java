@@ -191,10 +191,19 @@ public final class ImageVariables {
         return variables;
     }
 
-    /** Whether the next container gets this key of 1.x and 2.x from the operator's files or variables. */
-private boolean staysSet(String key) { return mounted.has(key) || process.command().options().containsKey(key) || process.environment().keySet().stream().map(NacosProperties::relaxed).anyMatch(NacosProperties.relaxed(key)::equals); }
+    /**
+     * Whether the next container gets this key of 1.x and 2.x from the operator's files or
+     * variables.
+     */
+    private boolean staysSet(String key) {
+        return mounted.has(key)
+                || process.command().options().containsKey(key)
+                || process.environment().keySet().stream()
+                        .map(NacosProperties::relaxed)
+                        .anyMatch(NacosProperties.relaxed(key)::equals);
+    }
 
-private String port() {
+    private String port() {
         return old.get("server.port").orElse(Integer.toString(Member.DEFAULT_PORT));
     }
 
@@ -230,7 +239,10 @@ private String port() {
                     "db.url.0",
                     "jdbc:mysql://${%s}:${%s}/${%s}?${%s}".formatted(URL_PARTS.toArray()));
         }
-        settings.putAll(references); if (nacos3 && (staysSet("server.port") || staysSet(CompanionSettings.CONTEXT_PATH))) { Nacos3Settings.separateConsole(settings); }
+        settings.putAll(references);
+        if (nacos3 && (staysSet("server.port") || staysSet(CompanionSettings.CONTEXT_PATH))) {
+            Nacos3Settings.separateConsole(settings);
+        }
         if (standalone) {
             variables.put("MODE", "standalone");
         }

@@ -43,9 +43,14 @@ final class MountedSettings {
     }
 
     /** Whether a mounted file has this key, in any spelling. */
-boolean has(String key) { return files.stream().flatMap(file -> file.entries().keySet().stream()).map(NacosProperties::relaxed).anyMatch(NacosProperties.relaxed(key)::equals); }
+    boolean has(String key) {
+        return files.stream()
+                .flatMap(file -> file.entries().keySet().stream())
+                .map(NacosProperties::relaxed)
+                .anyMatch(NacosProperties.relaxed(key)::equals);
+    }
 
-/** Makes the next image read the other files too. */
+    /** Makes the next image read the other files too. */
     void addImports(Map<String, String> settings) {
         files.stream()
                 .filter(file -> !file.name().equals(MAIN_FILE))

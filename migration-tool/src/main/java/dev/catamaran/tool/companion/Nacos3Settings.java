@@ -73,18 +73,32 @@ public final class Nacos3Settings {
         }
     }
 
-    /** Overrides the port and path of an earlier release, which a mounted file or a variable may still set. The console would take them too, and its failure to bind stops the server's threads. Spring cannot unset a key, so each web server picks its value by a key that only the main one has. */
-static void separateConsole(Map<String, String> settings) {
-settings.putAll(Map.of(
-"web.is-console", "${spring.web.resources.add-mappings:true}",
-"web.port.false", "${" + PORT + "}",
-"web.port.true", "${nacos.console.port:8080}",
-"web.path.false", "${" + CONTEXT_PATH + "}",
-"web.path.true", "${nacos.console.contextPath:}",
-"server.port", "${web.port.${web.is-console}}",
-CompanionSettings.CONTEXT_PATH, "${web.path.${web.is-console}}")); }
+    /**
+     * Overrides the port and path of an earlier release, which a mounted file or a variable may
+     * still set. The console would take them too, and its failure to bind stops the server's
+     * threads. Spring cannot unset a key, so each web server picks its value by a key that only the
+     * main one has.
+     */
+    static void separateConsole(Map<String, String> settings) {
+        settings.putAll(
+                Map.of(
+                        "web.is-console",
+                        "${spring.web.resources.add-mappings:true}",
+                        "web.port.false",
+                        "${" + PORT + "}",
+                        "web.port.true",
+                        "${nacos.console.port:8080}",
+                        "web.path.false",
+                        "${" + CONTEXT_PATH + "}",
+                        "web.path.true",
+                        "${nacos.console.contextPath:}",
+                        "server.port",
+                        "${web.port.${web.is-console}}",
+                        CompanionSettings.CONTEXT_PATH,
+                        "${web.path.${web.is-console}}"));
+    }
 
-/**
+    /**
      * What keeps a trial from taking the console's port, and from copying the default namespace.
      */
     public static Map<String, String> forTrial() {

@@ -10,10 +10,16 @@ import java.util.function.Predicate;
  *
  * @param runs whether this server is the one that answers at a node
  */
-record ManagedServer(String title, Predicate<NodeState> runs, CommandName start, CommandName stop, boolean isNacos3) {
+record ManagedServer(
+        String title,
+        Predicate<NodeState> runs,
+        CommandName start,
+        CommandName stop,
+        boolean isNacos3) {
 
-ManagedServer(String title, Predicate<NodeState> runs, CommandName start, CommandName stop) { this(title, runs, start, stop, false); }
-
+    ManagedServer(String title, Predicate<NodeState> runs, CommandName start, CommandName stop) {
+        this(title, runs, start, stop, false);
+    }
 
     /** One of the three servers of the staged way. */
     static ManagedServer of(Software software) {

@@ -137,9 +137,9 @@ final class RestartSequence {
     /** Until its peers count a stopped server as down, they forward HTTP writes to it. */
     private void hastenDetection(String node) {
         ClusterState cluster = observer.state();
-List<String> peers = new ArrayList<>(cluster.runningBesides(Software.NACOS_2, node));
-peers.addAll(cluster.runningBesides(Software.NACOS_3, node));
-for (String peer : peers) {
+        List<String> peers = new ArrayList<>(cluster.runningBesides(Software.NACOS_2, node));
+        peers.addAll(cluster.runningBesides(Software.NACOS_3, node));
+        for (String peer : peers) {
             try {
                 observer.cluster().restarts().probeStoppedPeer(peer, node);
             } catch (IOException e) {
@@ -224,9 +224,10 @@ for (String peer : peers) {
             // a member refuses what it cannot answer yet, and holds the writes that must wait
             fence.open(node);
         } else if (isCluster() && server.isNacos3()) {
-// It answers its peers over gRPC long before its HTTP port opens. They would count it as up, and forward HTTP writes to it.
-fence.restrict(node, Access.HTTP_PEERS);
-} else if (isCluster()) {
+            // It answers its peers over gRPC long before its HTTP port opens. They would count it
+            // as up, and forward HTTP writes to it.
+            fence.restrict(node, Access.HTTP_PEERS);
+        } else if (isCluster()) {
             fence.restrict(node, server.isNacos1() ? Access.DRIVER : Access.PEERS);
         }
         if (server.start() == CommandName.START_NACOS2) {

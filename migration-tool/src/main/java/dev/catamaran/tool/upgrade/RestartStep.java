@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
@@ -22,8 +22,6 @@ record RestartStep(
     /** Marks that the server did not come back as it should. */
     private static final String FAILED = "failed";
 
-    
-
     void run() throws IOException, StepFailedException, InterruptedException {
         if (job.mark(JobProgress.NODE).isEmpty()) {
             List<String> done =
@@ -42,8 +40,14 @@ record RestartStep(
             job.forgetCommands(node);
             job.clearMark(FAILED);
         }
-        ManagedServer server = new ManagedServer("Nacos", NodeState::runsNacos2OrLater, CommandName.START_SAME, CommandName.STOP_SAME, !observer.state().running(Software.NACOS_3).isEmpty());
-observer.awaitState(
+        ManagedServer server =
+                new ManagedServer(
+                        "Nacos",
+                        NodeState::runsNacos2OrLater,
+                        CommandName.START_SAME,
+                        CommandName.STOP_SAME,
+                        !observer.state().running(Software.NACOS_3).isEmpty());
+        observer.awaitState(
                 "the other nodes to be ready",
                 cluster ->
                         job.hasRun(server.stop(), node) ? List.of() : cluster.unreadyBesides(node));

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -54,16 +54,22 @@ record Swap(
                 release.isEmpty() ? "the old server" : "Nacos " + release,
                 node -> node.runsBefore(step.to()),
                 CommandName.START_OLD,
-                CommandName.STOP_OLD, isNacos3(release));
+                CommandName.STOP_OLD,
+                isNacos3(release));
     }
 
     private ManagedServer next() {
         return new ManagedServer(
                 "Nacos " + step.to(),
                 node -> node.runsAtLeast(step.to()),
-                CommandName.START_NEW, CommandName.STOP_NEW, isNacos3(step.to())); }
+                CommandName.START_NEW,
+                CommandName.STOP_NEW,
+                isNacos3(step.to()));
+    }
 
-private static boolean isNacos3(String release) { return MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent(); }
+    private static boolean isNacos3(String release) {
+        return MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
+    }
 
     private ManagedServer leaving() {
         return step.swapsForward() ? old() : next();
@@ -267,12 +273,14 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
     /** Takes a forward step back. */
     Undo.Result undo(String node, Consumer<String> announce)
             throws IOException, StepFailedException, InterruptedException {
-        if (!job.hasRun(CommandName.STOP_NEW, node)) { Optional<String> obstacle =
+        if (!job.hasRun(CommandName.STOP_NEW, node)) {
+            Optional<String> obstacle =
                     UndoPlan.obstacleToSwap(
                             observer.state(),
                             node,
                             step,
-                            job.mark(JobProgress.ANSWERED).isPresent() || peersHaveSeen(node)); if (obstacle.isPresent()) {
+                            job.mark(JobProgress.ANSWERED).isPresent() || peersHaveSeen(node));
+            if (obstacle.isPresent()) {
                 return new Undo.Result(false, "The step was not undone: " + obstacle.get() + ".");
             }
         }
@@ -283,9 +291,13 @@ private static boolean isNacos3(String release) { return MemberVersion.parse(rel
             pause.beginIfPossible();
         }
         sequence.stop(next(), node);
-if (!job.hasBegun(CommandName.START_OLD, node) && peersHaveSeen(node)) {
- job.forget(List.of(CommandName.STOP_NEW, CommandName.START_NEW), node);
- return new Undo.Result(false, "%s at %s was stopped, but its peers have seen it, and would lock %s out. Go on with the upgrade.".formatted(next().title(), node, old().title())); }
+        if (!job.hasBegun(CommandName.START_OLD, node) && peersHaveSeen(node)) {
+            job.forget(List.of(CommandName.STOP_NEW, CommandName.START_NEW), node);
+            return new Undo.Result(
+                    false,
+                    "%s at %s was stopped, but its peers have seen it, and would lock %s out. Go on with the upgrade."
+                            .formatted(next().title(), node, old().title()));
+        }
         sequence.start(old(), node);
         admit(old(), node);
         pause.end();
@@ -294,11 +306,23 @@ if (!job.hasBegun(CommandName.START_OLD, node) && peersHaveSeen(node)) {
                 true, "The step was undone: %s runs %s again.".formatted(node, old().title()));
     }
 
-/** The last Nacos 3.x ends the way back as soon as its peers hear of it, which can be before it answers the driver. */
-private boolean peersHaveSeen(String node) throws StepFailedException, InterruptedException {
- if (step.kind() != Step.Kind.LAST_ROLL || !step.crossesTo3x()) { return false; }
- for (String peer : observer.state().runningBesides(Software.NACOS_3, node)) {
-  if (isNacos3(observer.retry("the member list of " + peer, Duration.ofSeconds(30), () -> observer.cluster().swaps().listedRelease(peer, node)))) {
-   return true; } }
- return false; }
+    /**
+     * The last Nacos 3.x ends the way back as soon as its peers hear of it, which can be before it
+     * answers the driver.
+     */
+    private boolean peersHaveSeen(String node) throws StepFailedException, InterruptedException {
+        if (step.kind() != Step.Kind.LAST_ROLL || !step.crossesTo3x()) {
+            return false;
+        }
+        for (String peer : observer.state().runningBesides(Software.NACOS_3, node)) {
+            if (isNacos3(
+                    observer.retry(
+                            "the member list of " + peer,
+                            Duration.ofSeconds(30),
+                            () -> observer.cluster().swaps().listedRelease(peer, node)))) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

@@ -38,6 +38,6 @@ public interface SwapClient {
     /** Stores a switch for the whole cluster. */
     void storeSwitch(String address, String name, String value) throws IOException;
 
-/** The release that a server's member list gives for a peer; empty if it has none. */
-String listedRelease(String address, String peer) throws IOException;
+    /** The release that a server's member list gives for a peer; empty if it has none. */
+    String listedRelease(String address, String peer) throws IOException;
 }

@@ -440,16 +440,30 @@ class SettingsReportTest {
                 .doesNotContain("param.check");
     }
 
-@Test void aPortThatStaysSetDoesNotReachTheConsoleOfNacos3() throws Exception {
-ProcessSettings inFile = process("server.port=8848", "", "");
-assertThat(settingsFor3(inFile)).doesNotContain("\"server.port");
-assertThat(List.of(settingsFor3(inFile, folder.toString()), settingsFor3(process("", "", "SERVER_PORT=8848")), settingsFor3(process("", "-Dserver.port=8848", "")))).allMatch(json -> json.contains("\"server.port\":\"${web.port.")); }
+    @Test
+    void aPortThatStaysSetDoesNotReachTheConsoleOfNacos3() throws Exception {
+        ProcessSettings inFile = process("server.port=8848", "", "");
+        assertThat(settingsFor3(inFile)).doesNotContain("\"server.port");
+        assertThat(
+                        List.of(
+                                settingsFor3(inFile, folder.toString()),
+                                settingsFor3(process("", "", "SERVER_PORT=8848")),
+                                settingsFor3(process("", "-Dserver.port=8848", ""))))
+                .allMatch(json -> json.contains("\"server.port\":\"${web.port."));
+    }
 
-@Test void derbyGetsTimeToBootUnlessTheOperatorHasSetALimit() throws Exception {
-String key = "db.pool.config.connectionTimeout";
-String standalone = "-Dnacos.standalone=true";
-assertThat(settingsFor3(process("", standalone, ""))).contains(key + "\":\"30000");
-assertThat(settingsFor3(process(key + "=9000", standalone, ""))).contains(key + "\":\"9000"); }
+    @Test
+    void derbyGetsTimeToBootUnlessTheOperatorHasSetALimit() throws Exception {
+        String key = "db.pool.config.connectionTimeout";
+        String standalone = "-Dnacos.standalone=true";
+        assertThat(settingsFor3(process("", standalone, ""))).contains(key + "\":\"30000");
+        assertThat(settingsFor3(process(key + "=9000", standalone, "")))
+                .contains(key + "\":\"9000");
+    }
 
-private static String settingsFor3(ProcessSettings process, String... mounts) throws Exception { return new ImageVariables(process, "3.0.3", Optional.empty(), List.of(mounts)).nacos2().get("SPRING_APPLICATION_JSON"); }
+    private static String settingsFor3(ProcessSettings process, String... mounts) throws Exception {
+        return new ImageVariables(process, "3.0.3", Optional.empty(), List.of(mounts))
+                .nacos2()
+                .get("SPRING_APPLICATION_JSON");
+    }
 }

@@ -151,7 +151,11 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
             cluster.forbid(
                     filters() && access(machine.address) == Access.EVERYONE,
                     "clients reached a starting server");
-cluster.forbid(filters() && machine.version.startsWith("3.") && access(machine.address) != Access.HTTP_PEERS, "peers forwarded writes to a Nacos 3.x before its HTTP port was open");
+            cluster.forbid(
+                    filters()
+                            && machine.version.startsWith("3.")
+                            && access(machine.address) != Access.HTTP_PEERS,
+                    "peers forwarded writes to a Nacos 3.x before its HTTP port was open");
             configsCurrentAtMs.put(machine.address, machine.answersAtMs + 8_000);
         }
     }

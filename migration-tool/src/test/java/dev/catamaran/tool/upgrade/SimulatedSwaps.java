@@ -33,8 +33,8 @@ final class SimulatedSwaps implements SwapClient {
     /** Its servers never open their port. */
     String hangingRelease = "";
 
-/** The release that each server has last reported to its peers. */
-private final Map<String, String> reported = new HashMap<>();
+    /** The release that each server has last reported to its peers. */
+    private final Map<String, String> reported = new HashMap<>();
 
     String releaseWithAnotherKey = "";
 
@@ -111,9 +111,16 @@ private final Map<String, String> reported = new HashMap<>();
         cluster.forbid(
                 cluster.machines.size() > 1 && cluster.storedChecks,
                 "a starting server expires instances");
-        cluster.forbid(release.startsWith("2.") && reported.values().stream().filter(one -> one.startsWith("3.")).count() >= 3, "a server returned to peers that lock it out");
-if (!release.equals(hangingRelease) || cluster.restarts.access(machine.address) != TrafficControl.Access.HTTP_PEERS) { reported.put(machine.address, release); }
-cluster.stopped(machine).version = release;
+        cluster.forbid(
+                release.startsWith("2.")
+                        && reported.values().stream().filter(one -> one.startsWith("3.")).count()
+                                >= 3,
+                "a server returned to peers that lock it out");
+        if (!release.equals(hangingRelease)
+                || cluster.restarts.access(machine.address) != TrafficControl.Access.HTTP_PEERS) {
+            reported.put(machine.address, release);
+        }
+        cluster.stopped(machine).version = release;
         machine.hangsAtStart = release.equals(hangingRelease);
         cluster.launch(machine, software(release));
     }
@@ -197,5 +204,9 @@ cluster.stopped(machine).version = release;
         }
     }
 
-@Override public String listedRelease(String address, String peer) throws IOException { cluster.reach(address); return reported.getOrDefault(peer, ""); }
+    @Override
+    public String listedRelease(String address, String peer) throws IOException {
+        cluster.reach(address);
+        return reported.getOrDefault(peer, "");
+    }
 }

@@ -173,23 +173,26 @@ class SwapTest {
     }
 
     @ParameterizedTest
-@CsvSource({"true, UNDONE", "false, FAILED"})
-void theLastNacos3IsUndoneOnlyIfItsPeersHaveNotSeenIt(boolean hasFilter, Outcome outcome) {
-Simulation simulation = cluster(1, "2.5.1", "3.0.3");
-simulation.undoesHarm = true;
-simulation.cluster.restarts.hasFilter = hasFilter;
-simulation.confirms = false;
-simulation.upgrade();
-simulation.confirms = true;
-simulation.cluster.swaps.hangingRelease = "3.0.3";
+    @CsvSource({"true, UNDONE", "false, FAILED"})
+    void theLastNacos3IsUndoneOnlyIfItsPeersHaveNotSeenIt(boolean hasFilter, Outcome outcome) {
+        Simulation simulation = cluster(1, "2.5.1", "3.0.3");
+        simulation.undoesHarm = true;
+        simulation.cluster.restarts.hasFilter = hasFilter;
+        simulation.confirms = false;
+        simulation.upgrade();
+        simulation.confirms = true;
+        simulation.cluster.swaps.hangingRelease = "3.0.3";
 
-assertThat(simulation.upgrade().outcome()).isEqualTo(outcome);
-if (!hasFilter) { assertThat(simulation.rollback().outcome()).isEqualTo(Outcome.REFUSED); }
+        assertThat(simulation.upgrade().outcome()).isEqualTo(outcome);
+        if (!hasFilter) {
+            assertThat(simulation.rollback().outcome()).isEqualTo(Outcome.REFUSED);
+        }
 
-simulation.cluster.swaps.hangingRelease = "";
-assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.0.3", "afterwards"); }
+        simulation.cluster.swaps.hangingRelease = "";
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.0.3", "afterwards");
+    }
 
-@Test
+    @Test
     void aServerThatEndsIsUndone() {
         Simulation simulation = cluster(1, "2.3.2", "2.5.1");
         simulation.undoesHarm = true;

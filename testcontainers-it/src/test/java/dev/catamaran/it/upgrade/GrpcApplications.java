@@ -49,8 +49,8 @@ final class GrpcApplications {
             }
         }
         // a subscriber of Nacos 2.2 can miss an instance that is replicated at the same moment
-new Recorder().idle(Duration.ofSeconds(5));
-for (String service : SERVICES) {
+        new Recorder().idle(Duration.ofSeconds(5));
+        for (String service : SERVICES) {
             consumer.subscribe(
                     service,
                     instances -> {

@@ -1,6 +1,5 @@
 package dev.catamaran.it.upgrade;
 
-import java.nio.file.Path;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import dev.catamaran.it.upgrade.HostsRun.Setup;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -22,7 +22,7 @@ public record ClusterApi(Transport transport, ServerKind kind) {
     static final String SELF_V3 = "/v3/admin/core/cluster/node/self";
     private static final String GRPC_REPORTS = "grpcReportEnabled";
     private static final String NODES = "/v1/core/cluster/nodes";
-private static final String NODES_V3 = "/v3/admin/core/cluster/node/list";
+    private static final String NODES_V3 = "/v3/admin/core/cluster/node/list";
 
     /**
      * A raft group as one server sees it.
@@ -167,9 +167,13 @@ private static final String NODES_V3 = "/v3/admin/core/cluster/node/list";
     }
 
     /** Nacos 3.x takes reports only from servers, but its admin API does the same. */
-private void report(JsonNode report) throws IOException {
-ServerCall call = kind.isV3() ? ServerCall.of("PUT", NODES_V3).jsonBody("[" + report + "]") : ServerCall.of("POST", "/v1/core/cluster/report").jsonBody(report.toString());
-transport.send(call).requireOk();
+    private void report(JsonNode report) throws IOException {
+        ServerCall call =
+                kind.isV3()
+                        ? ServerCall.of("PUT", NODES_V3).jsonBody("[" + report + "]")
+                        : ServerCall.of("POST", "/v1/core/cluster/report")
+                                .jsonBody(report.toString());
+        transport.send(call).requireOk();
     }
 
     /** Asks the group's leader to hand over to this raft address. A refusal has status 200 too. */

@@ -26,18 +26,22 @@ final class CatalogReader implements RegistryReader {
     private final Catalog catalog;
     private final Set<String> alsoNamespaces;
     private final int parallel;
-    private final Gaps gaps; private final boolean trustsCount;
+    private final Gaps gaps;
+    private final boolean trustsCount;
 
     /**
      * @param alsoNamespaces namespaces to read even if the server lists no service in them
- * @param trustsCount whether a 3.x is spared one call for each persistent client if its count of services adds up. That count can be 15 s old
+     * @param trustsCount whether a 3.x is spared one call for each persistent client if its count
+     *     of services adds up. That count can be 15 s old
      */
     CatalogReader(
             LiveServer server,
             ServerKind kind,
             Set<String> alsoNamespaces,
             int parallel,
-            Gaps gaps, boolean trustsCount) { this.trustsCount = trustsCount;
+            Gaps gaps,
+            boolean trustsCount) {
+        this.trustsCount = trustsCount;
         this.server = server;
         this.kind = kind;
         this.catalog = new Catalog(server::call, kind);
@@ -49,12 +53,16 @@ final class CatalogReader implements RegistryReader {
     @Override
     public Collection<ServiceKey> services() throws IOException {
         if (kind.isV3() && trustsCount) {
-Set<ServiceKey> shown = listed(new TreeSet<>());
-if (new ServerApi(server::probe, kind).serviceCount().orElse(-1) == shown.size()) { return shown; } }
-return listed(kind.isV3() ? registered() : new TreeSet<>()); }
+            Set<ServiceKey> shown = listed(new TreeSet<>());
+            if (new ServerApi(server::probe, kind).serviceCount().orElse(-1) == shown.size()) {
+                return shown;
+            }
+        }
+        return listed(kind.isV3() ? registered() : new TreeSet<>());
+    }
 
-/** Adds the services of every namespace that is shown, named, or used by one of these keys. */
-private Set<ServiceKey> listed(Set<ServiceKey> keys) throws IOException {
+    /** Adds the services of every namespace that is shown, named, or used by one of these keys. */
+    private Set<ServiceKey> listed(Set<ServiceKey> keys) throws IOException {
         Set<String> namespaces = new TreeSet<>(alsoNamespaces);
         namespaces.add(ServiceKey.DEFAULT_NAMESPACE);
         keys.forEach(key -> namespaces.add(key.namespace()));

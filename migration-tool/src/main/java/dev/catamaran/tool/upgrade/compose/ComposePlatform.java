@@ -260,7 +260,11 @@ public final class ComposePlatform extends EnginePlatform {
                     upgraded
                             ? "Use %s in place of %s from now on: docker compose up on the old file would start the old release again."
                                     .formatted(workspace.file(knownTarget()), source)
-                            : "Do not run docker compose up on %s.".formatted(source) + (Files.exists(workspace.file(Stage.OLD)) ? " While every server runs its first release, use %s in its place.".formatted(workspace.file(Stage.OLD)) : "");
+                            : "Do not run docker compose up on %s.".formatted(source)
+                                    + (Files.exists(workspace.file(Stage.OLD))
+                                            ? " While every server runs its first release, use %s in its place."
+                                                    .formatted(workspace.file(Stage.OLD))
+                                            : "");
         } else if (upgraded) {
             next =
                     "Use %s in place of %s from now on: docker compose up on the old file would start Nacos 1.x again."

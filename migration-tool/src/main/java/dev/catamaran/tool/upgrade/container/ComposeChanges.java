@@ -83,7 +83,10 @@ public final class ComposeChanges {
     public String write(SavedFiles saved, String prefix) throws IOException {
         saved.write(
                 prefix + FILE,
-                "# What the upgrade has changed. It holds no secret." + remark + "\n" + YamlText.of(root));
+                "# What the upgrade has changed. It holds no secret."
+                        + remark
+                        + "\n"
+                        + YamlText.of(root));
         saved.write(prefix + SECRETS, secrets.toString());
         return "To keep your own Compose file, merge %s into it, and append %s to its .env."
                         .formatted(saved.folder().resolve(prefix + FILE), prefix + SECRETS)

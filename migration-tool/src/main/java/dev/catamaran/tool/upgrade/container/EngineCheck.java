@@ -297,8 +297,11 @@ public abstract class EngineCheck {
 
     private boolean isUsable(DockerEngine engine, String image)
             throws IOException, InterruptedException {
-        if (image.endsWith(".tar.gz")) { add("", "image", image + " is an archive", "name an image; archives serve only hosts"); return false; }
-if (ImageName.floats(image)) {
+        if (image.endsWith(".tar.gz")) {
+            add("", "image", image + " is an archive", "name an image; archives serve only hosts");
+            return false;
+        }
+        if (ImageName.floats(image)) {
             add(
                     "",
                     "floating-image",

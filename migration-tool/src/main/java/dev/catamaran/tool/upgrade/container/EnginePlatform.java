@@ -144,7 +144,14 @@ public abstract class EnginePlatform implements ServerControl {
 
     /** For advice, which must not fail. */
     protected String knownTarget() {
-        try { return target(); } catch (InterruptedException e) { Thread.currentThread().interrupt(); return "VERSION"; } catch (IOException imageIsGone) { return "VERSION"; }
+        try {
+            return target();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "VERSION";
+        } catch (IOException imageIsGone) {
+            return "VERSION";
+        }
     }
 
     @Override

@@ -51,7 +51,10 @@ public record NewFile(String text, List<String> nodes) {
                             "",
                             "unsupported",
                             String.valueOf(e.getMessage()),
-                            more.isEmpty() ? Finding.OTHER_WAYS : "leave out --then, and name 3.x as the target if catamaran plan shows a direct way"));
+                            more.isEmpty()
+                                    ? Finding.OTHER_WAYS
+                                    : "leave out --then, and name 3.x as the target if catamaran"
+                                            + " plan shows a direct way"));
         }
         throw StepFailedException.of("no file was written", findings);
     }

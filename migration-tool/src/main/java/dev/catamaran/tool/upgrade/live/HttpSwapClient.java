@@ -169,6 +169,17 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
         api(address).storeSwitch(name, value);
     }
 
-@Override public String listedRelease(String address, String peer) throws IOException {
-return nodes.apply(address).cluster().nodes().orElseThrow(() -> new IOException(address + " tells no member list")).stream().filter(one -> one.address().equals(peer)).flatMap(one -> one.version().stream()).findFirst().orElse(""); }
+    @Override
+    public String listedRelease(String address, String peer) throws IOException {
+        return nodes
+                .apply(address)
+                .cluster()
+                .nodes()
+                .orElseThrow(() -> new IOException(address + " tells no member list"))
+                .stream()
+                .filter(one -> one.address().equals(peer))
+                .flatMap(one -> one.version().stream())
+                .findFirst()
+                .orElse("");
+    }
 }

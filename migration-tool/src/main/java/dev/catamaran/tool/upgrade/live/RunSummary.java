@@ -79,7 +79,8 @@ final class RunSummary {
             case PAUSED, UNCONFIRMED -> "go on with the job when you are ready.";
             case INTERRUPTED -> "go on with the job soon, since a server may be stopped.";
             case REFUSED, FAILED, UNDONE ->
-                    "remove the cause, and go on. The logs in the job's folder have the raw errors.";
+                    "remove the cause, and go on. The logs in the job's folder have the raw"
+                            + " errors.";
         };
     }
 }

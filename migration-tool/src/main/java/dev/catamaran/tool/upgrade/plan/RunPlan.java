@@ -26,11 +26,13 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
         List<String> lines =
                 new ArrayList<>(
                         List.of(
-                                from.equals("Nacos " + target) ? "Plan: finish the upgrade to " + from : "Plan: from %s to Nacos %s, the %s way"
-                                        .formatted(
-                                                from,
-                                                target.isEmpty() ? "2.x" : target,
-                                                file.way().key()),
+                                from.equals("Nacos " + target)
+                                        ? "Plan: finish the upgrade to " + from
+                                        : "Plan: from %s to Nacos %s, the %s way"
+                                                .formatted(
+                                                        from,
+                                                        target.isEmpty() ? "2.x" : target,
+                                                        file.way().key()),
                                 "  Restarts: "
                                         + restarts
                                         + (restarts > 1 ? ", one server at a time" : ""),

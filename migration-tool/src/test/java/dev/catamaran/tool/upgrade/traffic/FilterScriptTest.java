@@ -34,7 +34,8 @@ class FilterScriptTest {
         public static void main(String[] none) throws IOException {
             try (ServerSocket http = new ServerSocket(8848, 1000);
                     ServerSocket grpc = new ServerSocket(9848, 1000);
-                    ServerSocket between = new ServerSocket(9849, 1000); ServerSocket raft = new ServerSocket(7848, 1000)) {
+                    ServerSocket between = new ServerSocket(9849, 1000);
+                    ServerSocket raft = new ServerSocket(7848, 1000)) {
                 System.out.println(List.of(http, grpc, between, raft));
                 System.in.readAllBytes();
             }
@@ -130,8 +131,11 @@ class FilterScriptTest {
         assertThat(filter(hidden, "probe", 60)).isEqualTo(program);
         assertThat(refused()).isEmpty();
 
-        filter(hidden, "http_peers", 60); assertThat(refused()).containsOnly("client:8848", "client:9848", "client:9849", "peer:9848", "peer:9849");
-filter(hidden, "peers", 60);
+        filter(hidden, "http_peers", 60);
+        assertThat(refused())
+                .containsOnly(
+                        "client:8848", "client:9848", "client:9849", "peer:9848", "peer:9849");
+        filter(hidden, "peers", 60);
         assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:9848");
         filter(hidden, "driver", 60);
         assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:8848", "peer:9848");
