@@ -24,7 +24,8 @@ class ServiceCountTest {
                     200,
                     "{\"code\":0,\"data\":{\"serviceCount\":" + count + "}}");
 
-            Collection<ServiceKey> keys = LiveRegistry.connect(server, Set.of("staging"), 1).serviceKeys();
+            Collection<ServiceKey> keys =
+                    LiveRegistry.connect(server, Set.of("staging"), 1).serviceKeys();
 
             assertThat(keys).hasSize(30);
             assertThat(
