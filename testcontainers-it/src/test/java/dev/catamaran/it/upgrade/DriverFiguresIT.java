@@ -104,7 +104,8 @@ class DriverFiguresIT {
                 "--ssh-config=" + run.hosts.sshConfig(),
                 "--nacos2=" + run.supplies.nacos2());
         long began = System.nanoTime();
-        run.driver.expect(0, "upgrade", FILE, "--until", "prove");
+        // the earlier release cannot pause after the step prove
+run.driver.killWhen(output -> output.contains("] catamaran-1:"), "upgrade", FILE, "--until", "catamaran-1");
         double seconds = (System.nanoTime() - began) / 1e9;
         run.driver.expect(0, "upgrade", "rollback", FILE);
         return seconds;

@@ -108,4 +108,8 @@ class UpgradeCommandTest {
         assertThat(run("rehearse", "--old", "a", "--new", "b", "--keep")).isEqualTo(2);
         assertThat(said.toString()).contains("name both", "--keep has no meaning");
     }
+
+@Test void aStepMayBeNamedLikeAVerb() throws Exception {
+assertThat(run("upgrade", "absent.yaml", "--until", "prove")).isEqualTo(2);
+assertThat(said.toString()).contains("absent.yaml is not a file"); }
 }
