@@ -98,8 +98,8 @@ public final class CatamaranTool implements Runnable {
         return withHelp(new CommandLine(new CatamaranTool(CommandSpec.create())))
                 .registerConverter(Path.class, TypedPath::of)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-// a step, a container or a file may be named like a verb
-.setAllowSubcommandsAsOptionParameters(true)
+                // a step, a container or a file may be named like a verb
+                .setAllowSubcommandsAsOptionParameters(true)
                 .setParameterExceptionHandler(CatamaranTool::misused)
                 .setExecutionExceptionHandler(CatamaranTool::failed);
     }

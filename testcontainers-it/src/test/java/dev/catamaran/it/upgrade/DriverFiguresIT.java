@@ -105,7 +105,12 @@ class DriverFiguresIT {
                 "--nacos2=" + run.supplies.nacos2());
         long began = System.nanoTime();
         // the earlier release cannot pause after the step prove
-run.driver.killWhen(output -> output.contains("] catamaran-1:"), "upgrade", FILE, "--until", "catamaran-1");
+        run.driver.killWhen(
+                output -> output.contains("] catamaran-1:"),
+                "upgrade",
+                FILE,
+                "--until",
+                "catamaran-1");
         double seconds = (System.nanoTime() - began) / 1e9;
         run.driver.expect(0, "upgrade", "rollback", FILE);
         return seconds;

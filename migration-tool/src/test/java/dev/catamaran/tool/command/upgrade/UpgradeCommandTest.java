@@ -109,7 +109,9 @@ class UpgradeCommandTest {
         assertThat(said.toString()).contains("name both", "--keep has no meaning");
     }
 
-@Test void aStepMayBeNamedLikeAVerb() throws Exception {
-assertThat(run("upgrade", "absent.yaml", "--until", "prove")).isEqualTo(2);
-assertThat(said.toString()).contains("absent.yaml is not a file"); }
+    @Test
+    void aStepMayBeNamedLikeAVerb() throws Exception {
+        assertThat(run("upgrade", "absent.yaml", "--until", "prove")).isEqualTo(2);
+        assertThat(said.toString()).contains("absent.yaml is not a file");
+    }
 }
