@@ -26,7 +26,8 @@ public record ServerApi(Transport transport, ServerKind kind) {
     static final String UPGRADE_METRICS = "/v1/ns/upgrade/ops/metrics";
     static final String SWITCHES = "/v1/ns/operator/switches";
     private static final String SWITCHES_V3 = "/v3/admin/ns/ops/switches";
-    private static final String READINESS = "/v1/console/health/readiness";
+    private static final String HEALTH = "/v1/console/health/";
+    private static final String READINESS = HEALTH + "readiness";
 
     private static final int MAX_NAMES = 1_000;
 
@@ -66,7 +67,12 @@ public record ServerApi(Transport transport, ServerKind kind) {
 
     /** Where 3.x answers a health probe, whose old route has moved to the console's port. */
     public static String healthPathOn3x(String path) {
-        return path.replace("/v1/console/health/", STATE_V3 + "/");
+        return path.replace(HEALTH, STATE_V3 + "/");
+    }
+
+    /** The same change, as advice. */
+    public static String healthPathAdvice() {
+        return "replace %s with %s".formatted(HEALTH, healthPathOn3x(HEALTH));
     }
 
     /** The content of a good answer to the route that this kind of server has. */

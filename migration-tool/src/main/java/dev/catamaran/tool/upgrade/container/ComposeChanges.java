@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.file.YamlText;
 import java.io.IOException;
 import java.util.List;
@@ -65,8 +66,7 @@ public final class ComposeChanges {
 
     /** A health check may hold a secret, so its change is only described. */
     public void noteHealthCheck() {
-        remark =
-                " In the healthcheck, also replace /v1/console/health/ with /v3/admin/core/state/.";
+        remark = " In the healthcheck, also " + ServerApi.healthPathAdvice() + ".";
     }
 
     private String shown(String service, String variable, String value) {
