@@ -51,19 +51,11 @@ record ExpiryPause(Observer observer, RunningJob job) {
     /** The same for an undo, which must not wait for a cluster that the harm keeps from writing. */
     void beginIfPossible() throws StepFailedException, InterruptedException {
         if (!isOnForCluster()) {
-            observer
-                    .poll(
-                            "the cluster to pause its expiry checks",
-                            EXPIRY_ROUND,
-                            this::pauseCluster)
-                    .stream()
-                    .findFirst()
-                    .ifPresent(
-                            problem ->
-                                    observer.log()
-                                            .accept(
-                                                    "  warning: the expiry checks may be running: "
-                                                            + problem));
+            observer.awaitOrWarn(
+                    "the cluster to pause its expiry checks",
+                    EXPIRY_ROUND,
+                    this::pauseCluster,
+                    "the expiry checks may be running");
         }
     }
 

@@ -31,25 +31,17 @@ record Nacos1Return(Observer observer, TrafficControl traffic, ClientFence fence
         }
         // Its lists may be behind until each service's next write, so they are not waited for here.
         // A write reads the stored list through the raft, and so loses nothing.
-        observer
-                .poll(
-                        node + " to leave its old raft",
-                        LIMIT,
-                        () -> {
-                            // replaying the stored switches overwrites those in memory
-                            client().refuseWrites(node, true);
-                            return client().hasLeftOldRaft(node)
-                                    ? List.of()
-                                    : List.of("it has not heard from all peers");
-                        })
-                .stream()
-                .findFirst()
-                .ifPresent(
-                        problem ->
-                                observer.log()
-                                        .accept(
-                                                "  warning: %s takes writes before it was seen to change its raft: %s"
-                                                        .formatted(node, problem)));
+        observer.awaitOrWarn(
+                node + " to leave its old raft",
+                LIMIT,
+                () -> {
+                    // replaying the stored switches overwrites those in memory
+                    client().refuseWrites(node, true);
+                    return client().hasLeftOldRaft(node)
+                            ? List.of()
+                            : List.of("it has not heard from all peers");
+                },
+                node + " takes writes before it was seen to change its raft");
         observer.retry(
                 node + " to take writes",
                 LIMIT,

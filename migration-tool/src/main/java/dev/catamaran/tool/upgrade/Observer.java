@@ -95,6 +95,16 @@ public record Observer(
         return last.get(0);
     }
 
+    /** Waits for a condition that the step can do without, and returns whether it held. */
+    boolean awaitOrWarn(String what, Duration limit, Check check, String consequence)
+            throws StepFailedException, InterruptedException {
+        List<String> problems = poll(what, limit, check);
+        if (!problems.isEmpty()) {
+            log.accept("  warning: " + consequence + ": " + problems.get(0));
+        }
+        return problems.isEmpty();
+    }
+
     /** Repeats a check until it holds or the time is up, and returns its last problems. */
     List<String> poll(String what, Duration limit, Check check)
             throws StepFailedException, InterruptedException {

@@ -41,7 +41,7 @@ final class RestartSequence {
     private final ClientFence fence;
     private final ConnectionDrain drain;
     private Set<ConfigKey> configsBeforeStop = Set.of();
-    private Refill refill = Refill.NONE;
+    private EphemeralSnapshot snapshot = EphemeralSnapshot.NONE;
 
     RestartSequence(Gate gate, Watcher watcher, TrafficControl traffic) {
         this.observer = gate.observer();
@@ -82,18 +82,21 @@ final class RestartSequence {
     void closeSingle(String node) throws StepFailedException, InterruptedException {
         // only a packet filter opens by itself if the driver dies, and these clients have no other
         // server
-        refill = observer.file().packetFilter() ? Refill.readFrom(observer, node) : Refill.NONE;
-        if (refill.instances().isEmpty() || !fence.restrict(node, Access.PEERS)) {
-            refill = Refill.NONE;
+        snapshot =
+                observer.file().packetFilter()
+                        ? EphemeralSnapshot.readFrom(observer, node)
+                        : EphemeralSnapshot.NONE;
+        if (snapshot.instances().isEmpty() || !fence.restrict(node, Access.PEERS)) {
+            snapshot = EphemeralSnapshot.NONE;
         }
     }
 
     /** Gives a started single server those instances, and admits its clients. */
     void reopenSingle(String node) throws StepFailedException, InterruptedException {
-        if (!refill.instances().isEmpty() && fence.renew()) {
-            refill.apply(observer, watcher, node);
+        if (!snapshot.instances().isEmpty() && fence.renew()) {
+            watcher.forgetAbsences(snapshot.restore(observer, node));
         }
-        refill = Refill.NONE;
+        snapshot = EphemeralSnapshot.NONE;
         if (observer.file().packetFilter()) {
             fence.open(node);
         }
@@ -181,39 +184,27 @@ final class RestartSequence {
     }
 
     private void moveLeaders(String node) throws StepFailedException, InterruptedException {
-        observer
-                .poll(
-                        node + " to hand over its raft groups",
-                        TRANSFER_LIMIT,
-                        () -> {
-                            ClusterState cluster = observer.state();
-                            Optional<String> successor = cluster.nextLeaderAfter(node);
-                            if (successor.isEmpty()) {
-                                return List.of();
-                            }
-                            for (String group : cluster.groupsLedBy(node)) {
-                                observer.log()
-                                        .accept(
-                                                "  moving the leader of %s to %s"
-                                                        .formatted(group, successor.get()));
-                                observer.cluster()
-                                        .restarts()
-                                        .transferLeader(node, group, successor.get());
-                            }
-                            return cluster
-                                    .where(other -> other.leaders().containsValue(node))
-                                    .stream()
-                                    .map(other -> other + " takes it for a leader")
-                                    .toList();
-                        })
-                .stream()
-                .findFirst()
-                .ifPresent(
-                        problem ->
-                                observer.log()
-                                        .accept(
-                                                "  warning: persistent writes may wait for an election when %s stops: %s"
-                                                        .formatted(node, problem)));
+        observer.awaitOrWarn(
+                node + " to hand over its raft groups",
+                TRANSFER_LIMIT,
+                () -> {
+                    ClusterState cluster = observer.state();
+                    Optional<String> successor = cluster.nextLeaderAfter(node);
+                    if (successor.isEmpty()) {
+                        return List.of();
+                    }
+                    for (String group : cluster.groupsLedBy(node)) {
+                        observer.log()
+                                .accept(
+                                        "  moving the leader of %s to %s"
+                                                .formatted(group, successor.get()));
+                        observer.cluster().restarts().transferLeader(node, group, successor.get());
+                    }
+                    return cluster.where(other -> other.leaders().containsValue(node)).stream()
+                            .map(other -> other + " takes it for a leader")
+                            .toList();
+                },
+                "persistent writes may wait for an election when " + node + " stops");
     }
 
     /** Starts a server out of its clients' reach, and waits for its first answer. */

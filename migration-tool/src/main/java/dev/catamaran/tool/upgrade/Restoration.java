@@ -63,7 +63,8 @@ record Restoration(
         awaitRaft();
         gate.canaries().check();
         if (fenced) {
-            new Refill(ephemeral).apply(observer, watcher, nodes.get(0));
+            watcher.forgetAbsences(
+                    new EphemeralSnapshot(ephemeral).restore(observer, nodes.get(0)));
         }
         for (String node : nodes) {
             fence.open(node);

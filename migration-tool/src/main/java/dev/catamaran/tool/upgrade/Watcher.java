@@ -60,6 +60,9 @@ final class Watcher implements Observer.Alarm {
 
     private volatile String ended = "";
 
+    /** Instances that were restored after the current reading began, which may still lack them. */
+    private volatile Set<String> restoredDuringReading = Set.of();
+
     // guarded by this
     private Verdict verdict = Verdict.HEALTHY;
     private Absences absences = Absences.NONE;
@@ -136,6 +139,7 @@ final class Watcher implements Observer.Alarm {
 
     /** For instances that were missing only while no client could reach any server. */
     synchronized void forgetAbsences(Set<String> instances) {
+        restoredDuringReading = instances;
         absences = absences.without(instances);
         returnedInStep.keySet().removeAll(instances);
     }
@@ -226,6 +230,7 @@ final class Watcher implements Observer.Alarm {
             }
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
+            restoredDuringReading = Set.of();
             Reading reading = observer.cluster().observe(observer.file().addresses(), canaries());
             judge(liveness(take(reading, during), reading, during));
             if (reloadsConfigs) {
@@ -278,6 +283,7 @@ final class Watcher implements Observer.Alarm {
         absences = absences.after(reading, now);
         absences.returned()
                 .forEach((instance, awayMs) -> returnedInStep.merge(instance, awayMs, Math::max));
+        absences = absences.without(restoredDuringReading);
         for (Verdict.Episode episode : verdict.episodes().values()) {
             if (episode.symptom().kind() == Symptom.Kind.FAILED_WRITE) {
                 noteGap(episode.symptom().subject(), episode.length());

@@ -355,4 +355,21 @@ class SwapTest {
                 .filteredOn(line -> line.contains("waiting for"))
                 .allMatch(line -> line.endsWith(" s)"));
     }
+
+    @Test
+    void anInstanceThatIsNeverListedDoesNotCountAsRestored() throws Exception {
+        Simulation simulation = single(1);
+        Observer real = simulation.observer();
+        List<String> log = new ArrayList<>();
+        simulation.cluster.restarts.offline = false;
+
+        Set<String> restored =
+                new EphemeralSnapshot(simulation.cluster.restarts.registered())
+                        .restore(
+                                new Observer(real.file(), real.cluster(), real.ticker(), log::add),
+                                simulation.cluster.leader.address);
+
+        assertThat(restored).isEmpty();
+        assertThat(log).anyMatch(line -> line.contains("consumers may miss instances"));
+    }
 }

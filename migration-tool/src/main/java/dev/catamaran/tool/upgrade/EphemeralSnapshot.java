@@ -14,14 +14,23 @@ import java.util.stream.Collectors;
  * The ephemeral instances that the driver registers again after a stop of all servers, before it
  * admits clients.
  */
-record Refill(List<InstanceRecord> instances) {
-    static final Refill NONE = new Refill(List.of());
+record EphemeralSnapshot(List<InstanceRecord> instances) {
+    static final EphemeralSnapshot NONE = new EphemeralSnapshot(List.of());
+
+    private static final String CONSEQUENCE =
+            "consumers may miss instances until their next heartbeats";
+
+    /** A server that caches its users refuses every login in its first 5 s. */
+    private static final Duration REGISTRATION_LIMIT = Duration.ofSeconds(10);
+
+    /** Well within the 15 s after which an instance without heartbeats turns unhealthy. */
+    private static final Duration LISTING_LIMIT = Duration.ofSeconds(5);
 
     /**
      * Those of a running server that live by HTTP heartbeats. A copy of a gRPC client's instance
      * would be listed twice.
      */
-    static Refill readFrom(Observer observer, String node) {
+    static EphemeralSnapshot readFrom(Observer observer, String node) {
         try {
             List<InstanceRecord> healthy =
                     observer.cluster().inventory(node).registered().stream()
@@ -30,19 +39,18 @@ record Refill(List<InstanceRecord> instances) {
             RestartClient client = observer.cluster().restarts();
             if (observer.cluster().node(node).runs(Software.NACOS_1)
                     || client.connections(node).isEmpty()) {
-                return new Refill(healthy);
+                return new EphemeralSnapshot(healthy);
             }
             Set<String> byHttp =
                     client.replicas(
                             node,
-                            healthy.stream().map(Refill::clientId).collect(Collectors.toSet()));
-            return new Refill(
+                            healthy.stream()
+                                    .map(EphemeralSnapshot::clientId)
+                                    .collect(Collectors.toSet()));
+            return new EphemeralSnapshot(
                     healthy.stream().filter(one -> byHttp.contains(clientId(one))).toList());
         } catch (IOException e) {
-            observer.log()
-                    .accept(
-                            "  warning: consumers may miss instances until their next heartbeats: "
-                                    + e.getMessage());
+            observer.log().accept("  warning: " + CONSEQUENCE + ": " + e.getMessage());
             return NONE;
         }
     }
@@ -51,43 +59,37 @@ record Refill(List<InstanceRecord> instances) {
         return instance.key().ip() + ":" + instance.key().port() + "#true";
     }
 
-    /** Consumers would otherwise replace their cached lists with those of half-filled servers. */
-    void apply(Observer observer, Watcher watcher, String node)
+    /**
+     * Registers the instances, so that consumers do not replace their cached lists with half-filled
+     * ones. Returns their keys, or none unless every server was seen to list them.
+     */
+    Set<String> restore(Observer observer, String node)
             throws StepFailedException, InterruptedException {
-        // bounded by the 15 s after which Nacos takes an instance without heartbeats for unhealthy
-        Duration limit = Duration.ofSeconds(5);
-        observer
-                .poll(
-                        "the ephemeral instances to be registered",
-                        limit,
-                        () -> {
-                            observer.cluster().restarts().register(node, instances);
-                            return List.of();
-                        })
-                .stream()
-                .findFirst()
-                .ifPresent(
-                        problem ->
-                                observer.log()
-                                        .accept(
-                                                "  warning: consumers may miss instances until"
-                                                        + " their next heartbeats: "
-                                                        + problem));
         Set<String> keys =
                 instances.stream()
                         .filter(InstanceRecord::enabled)
                         .map(one -> one.key().toString())
                         .collect(Collectors.toSet());
-        observer.poll(
-                "every server to list them",
-                limit,
+        Observer.Check registered =
+                () -> {
+                    observer.cluster().restarts().register(node, instances);
+                    return List.of();
+                };
+        Observer.Check listed =
                 observer.agreement(
                         new Baseline(keys, Set.of(), Edits.NONE),
                         reading ->
                                 reading.values().stream()
                                                 .allMatch(one -> one.ephemeral().containsAll(keys))
                                         ? List.of()
-                                        : List.of("some are not listed yet")));
-        watcher.forgetAbsences(keys);
+                                        : List.of("some are not listed yet"));
+        observer.awaitOrWarn(
+                "the ephemeral instances to be registered",
+                REGISTRATION_LIMIT,
+                registered,
+                CONSEQUENCE);
+        return observer.awaitOrWarn("every server to list them", LISTING_LIMIT, listed, CONSEQUENCE)
+                ? keys
+                : Set.of();
     }
 }
