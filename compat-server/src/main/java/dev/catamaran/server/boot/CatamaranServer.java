@@ -1,6 +1,8 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.server.boot.MemberLives.Begun;
+import dev.catamaran.server.lease.StopDelay;
+import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.lookup.AddressServer;
 import dev.catamaran.server.member.lookup.ListFile;
@@ -25,6 +27,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,6 +105,7 @@ public final class CatamaranServer implements Callable<Integer> {
     @Spec private @Nullable CommandSpec spec;
 
     private final Map<String, String> environment;
+    private final StopDelay stopDelay = new StopDelay();
 
     CatamaranServer(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
@@ -114,6 +119,8 @@ public final class CatamaranServer implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!addressServer) {
+            // runs after a signal, once the ports are closed and the reports have ended
+            SpringApplication.getShutdownHandlers().add(stopDelay);
             return new MemberLives(
                             this::begin,
                             System::nanoTime,
@@ -139,8 +146,13 @@ public final class CatamaranServer implements Callable<Integer> {
             return new Begun.Failed(refuse(refused.refusal()));
         }
         StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) outcome;
-        return MemberApplication.run(settings.get(), ready, startedNanos, ending)
-                .<Begun>map(
+        Optional<ConfigurableApplicationContext> started =
+                MemberApplication.run(settings.get(), ready, startedNanos, ending);
+        // every member in a container listens on all interfaces
+        if (settings.get().listensEverywhere()) {
+            started.ifPresent(member -> stopDelay.enable(member.getBean(TopologyWatch.class)));
+        }
+        return started.<Begun>map(
                         member ->
                                 new Begun.Runs(
                                         () -> {

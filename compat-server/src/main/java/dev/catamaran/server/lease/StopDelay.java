@@ -1,0 +1,45 @@
+package dev.catamaran.server.lease;
+
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a stopped member's process alive until each Nacos server has found its port closed.
+ *
+ * <p>One refused report marks the member as down. A container's address vanishes with its process,
+ * so the servers would instead need four timeouts, and forward writes to it meanwhile.
+ */
+public final class StopDelay implements Runnable {
+    /** A Nacos server reports to one peer after the other, at this interval. */
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
+
+    /** With the drain, the stop must fit into the 30 s that Kubernetes allows by default. */
+    private static final Duration LIMIT = Duration.ofSeconds(13);
+
+    private volatile @Nullable Supplier<Topology> topology;
+
+    /** Turns the delay on, for a member that has started. */
+    public void enable(Supplier<Topology> topology) {
+        this.topology = topology;
+    }
+
+    Duration duration() {
+        Supplier<Topology> source = topology;
+        if (source == null || source.get().present().stream().noneMatch(Topology.Server::isNacos)) {
+            return Duration.ZERO;
+        }
+        Duration round =
+                REPORT_INTERVAL.multipliedBy(source.get().servers().size() - 1).plusSeconds(1);
+        return round.compareTo(LIMIT) < 0 ? round : LIMIT;
+    }
+
+    @Override
+    public void run() {
+        try {
+            Thread.sleep(duration().toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
