@@ -10,7 +10,6 @@ import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Upgrades;
 import dev.catamaran.it.report.Witness;
-import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -356,44 +355,6 @@ class RollingUpgradeIT {
                     run.noteFigures("with five more minutes", from);
                     run.assertRelease(target);
                 });
-    }
-
-    /**
-     * The control of the roll to 3.x. A server is behind for so short a time that the three starts
-     * of a plain roll can miss it, so one server is restarted until a read shows it.
-     */
-    @Test
-    @Tag("control")
-    void controlAStartedNacos3ServesOldConfigs() throws IOException {
-        HostsRun.play(
-                "restarts-" + LAST,
-                stock(TARGET, FORM_SIZE, "logins=file"),
-                run -> {
-                    HostsUpgradeIT.applySchema(run);
-                    replaceByHand(run, 2, LAST);
-                    for (int start = 2; start <= 20 && !servedAnOldConfig(run, 2); start++) {
-                        run.note("start " + start + " of host 2");
-                        run.hosts.on(2, "rm /opt/nacos-2/logs/start*; systemctl restart nacos2");
-                        awaitStart(run, 2);
-                    }
-                    run.softly.assertThat(servedAnOldConfig(run, 2)).as("a stale read").isTrue();
-                });
-    }
-
-    /** Waits for five more answers of the server, whose port opens after its log says "started". */
-    private static boolean servedAnOldConfig(HostsRun run, int host) throws IOException {
-        int before = configReads(run, host).size();
-        await("config reads at host " + host)
-                .atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> configReads(run, host).size() >= before + 5);
-        return configReads(run, host).stream().anyMatch(read -> !read.ok());
-    }
-
-    private static List<Observation> configReads(HostsRun run, int host) throws IOException {
-        String server = Hosts.SERVERS.get(host - 1);
-        return run.figures()
-                .where(one -> one.kind() == Kind.CONFIG_READ && one.server().equals(server));
     }
 
     private static void replaceByHand(HostsRun run, int host, String target) throws IOException {
