@@ -398,6 +398,7 @@ abstract class ClusterRun {
 
     /** Prints and saves the summary, and fails if anything did. */
     void conclude() throws IOException {
+        driver.uninstall();
         List<String> summary =
                 new ArrayList<>(List.of("== " + folder.getFileName() + " (times in UTC)"));
         summary.addAll(notes);

@@ -5,6 +5,7 @@ import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
@@ -183,6 +184,26 @@ class ComposeUpgradeIT {
                             "http://"
                                     + ContainerNode.IP
                                     + ":[8080-8082]/v3/console/health/readiness");
+                },
+                ComposeUpgradeIT::saveLogs);
+    }
+
+    /** The file keeps naming the image of that release. */
+    @Test
+    void finishesAJobOfTheLastRelease() throws IOException, InterruptedException {
+        Path released = ReleasedBuild.THIRD.checkout();
+        ContainerRun.play(
+                "compose-paused-job",
+                "1.4.1",
+                PROGRAMS,
+                run -> {
+                    start(run, "standalone", run.supplies.nacos2());
+                    PausedJobScenario job = new PausedJobScenario(run, released);
+                    run.node.run("docker", "load", "-i", job.releasedImage().toString());
+                    job.pause(
+                            PUBLISHED_PORTS.get(0),
+                            "--compose=" + run.folder + "/project/example/standalone-derby.yaml");
+                    job.finish();
                 },
                 ComposeUpgradeIT::saveLogs);
     }

@@ -47,7 +47,8 @@ final class HostsDriver {
             Consumer<String> notes)
             throws IOException {
         this.asOperator = asOperator;
-        this.release = Files.createDirectories(runFolder.resolve("release"));
+        // outside the checkout, so that the archive cannot rely on anything in it
+        this.release = Files.createTempDirectory("catamaran-release");
         this.folder = Files.createDirectories(runFolder.resolve("driver"));
         this.notes = notes;
         this.environment =
@@ -64,6 +65,10 @@ final class HostsDriver {
         archive = other.toString();
         Hosts.execute(new ProcessBuilder("find", release.toString(), "-mindepth", "1", "-delete"));
         unpack();
+    }
+
+    void uninstall() throws IOException {
+        Hosts.execute(new ProcessBuilder("rm", "-rf", release.toString()));
     }
 
     private void unpack() throws IOException {

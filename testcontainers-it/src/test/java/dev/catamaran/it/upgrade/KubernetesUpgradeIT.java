@@ -4,6 +4,7 @@ import static dev.catamaran.it.upgrade.ContainerRun.CATAMARAN_IMAGE;
 import static dev.catamaran.it.upgrade.HostsDriver.FILE;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.UpgradePlatform;
@@ -193,6 +194,30 @@ class KubernetesUpgradeIT {
                     run.assertNothingLost();
                 },
                 KubernetesUpgradeIT::saveLogs);
+    }
+
+    /** The driver runs in Catamaran's image, so the image changes with the release. */
+    @Test
+    void finishesAJobOfTheLastRelease() throws IOException, InterruptedException {
+        Path manifests = HostsSupplies.path("catamaran.it.nacos-k8s", "");
+        Path released = ReleasedBuild.THIRD.checkout();
+        ContainerRun.play(
+                "kubernetes-paused-job",
+                "1.4.1",
+                PROGRAMS,
+                run -> {
+                    start(run, "standalone", manifests);
+                    PausedJobScenario job = new PausedJobScenario(run, released);
+                    load(run, job.releasedImage());
+                    job.pause("nacos-cs.default.svc.cluster.local:8848", "--statefulset=nacos");
+                    load(run, ContainerRun.IMAGE_CACHE.resolve("catamaran.tar"));
+                    job.finish();
+                },
+                KubernetesUpgradeIT::saveLogs);
+    }
+
+    private static void load(ContainerRun run, Path image) throws IOException {
+        Hosts.execute(ContainerNode.script("node.sh", "load", run.folder.resolve("node"), image));
     }
 
     /** The quota has room for the server, the driver and its probe, but not for the trial. */
