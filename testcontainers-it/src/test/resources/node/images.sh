@@ -121,7 +121,7 @@ esac
 mkdir -p "$cache"
 exec 9>"$archive.lock"
 flock 9
-if ! is_current "$archive" "${sources[@]}"; then
+if ! is_current "$archive" "$0" "${sources[@]}"; then
     work=$(mktemp -d -p "$cache") root=$work/root
     trap 'rm -rf "$work"' EXIT
     "make_$verb" "$@" >&2
