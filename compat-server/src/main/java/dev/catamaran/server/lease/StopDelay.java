@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a stopped member's process alive until each Nacos server has found its port closed.
  *
- * <p>One refused report marks the member as down. A container's address vanishes with its process,
- * so the servers would instead need four timeouts, and forward writes to it meanwhile.
+ * <p>They forward writes to the member until their reports to it have failed. A container's address
+ * vanishes with its process, so both would otherwise wait for timeouts.
  */
 public final class StopDelay implements Runnable {
     /** A Nacos server reports to one peer after the other, at this interval. */
