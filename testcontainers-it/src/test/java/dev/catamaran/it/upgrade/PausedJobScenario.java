@@ -34,7 +34,8 @@ record PausedJobScenario(ContainerRun run, Path checkout) {
                 deployment,
                 "--image=" + ContainerRun.CATAMARAN_IMAGE,
                 "--nacos2-image=" + run.nacos2Image());
-        run.driver.expect(0, "upgrade", FILE, "--until", "prove");
+        // that release takes "prove" for the subcommand of this name
+        run.driver.expect(0, "upgrade", FILE, "--until", "backup");
     }
 
     void finish() throws IOException {
