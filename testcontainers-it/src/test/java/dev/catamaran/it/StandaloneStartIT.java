@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The control of a refused export from a standalone server: Nacos can elect itself before its state
- * machine knows the node, and then never reports that raft group. Catamaran takes no part.
+ * The control of an unreported group on a standalone server: Nacos can elect itself before its
+ * state machine knows the node, and then never reports that raft group. Catamaran takes no part.
  */
 @InSuite(Suite.BASELINES)
 @Tag("full")

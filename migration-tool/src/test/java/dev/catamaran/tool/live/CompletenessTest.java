@@ -90,6 +90,26 @@ class CompletenessTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', 200, 0", "'', 500, 1", "'', 0, 1", "',\"127.0.0.2:7848\"', 200, 1"})
+    void asksOnlyASingleServerWhetherItLeadsAnUnreportedGroup(String peers, int code, int doubts)
+            throws IOException {
+        try (FakeNacos fake = holding(Kind.V2, ORDERS)) {
+            fake.answering(
+                    "/self",
+                    200,
+                    """
+                    {"data":{"ip":"127.0.0.1","extendInfo":{"raftPort":"7848","raftMetaData":{
+                     "metaDataMap":{"naming_persistent_service_v2":{"leader":"127.0.0.1:7848",
+                      "raftGroupMember":["127.0.0.1:7848"%s]}}}}}}
+                    """
+                            .formatted(peers));
+            fake.raftCommandCode = code;
+
+            assertThat(read(fake).doubts()).hasSize(doubts);
+        }
+    }
+
     @Test
     void doubtsAListOfNamespacesThatTheUserMayNotRead() throws IOException {
         try (FakeNacos fake = holding(Kind.V2, ORDERS).wanting("reader")) {

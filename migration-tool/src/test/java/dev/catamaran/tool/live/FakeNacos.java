@@ -90,6 +90,9 @@ public final class FakeNacos implements AutoCloseable {
     /** Whether its raft groups have leaders. */
     volatile boolean elected = true;
 
+    /** The code in its answer to any raft command. */
+    volatile int raftCommandCode = 500;
+
     /** What a server of kind V2 says it is. */
     volatile String version = "2.4.1";
 
@@ -234,6 +237,9 @@ public final class FakeNacos implements AutoCloseable {
             synchronized (this) {
                 return reads.apply(inner, params).orElseGet(() -> pages.answer(inner, params));
             }
+        }
+        if (inner.endsWith("/ops/raft")) {
+            return Answer.ok("{\"code\":" + raftCommandCode + "}");
         }
         if (method.equals("POST")
                 && inner.endsWith(kind == Kind.V3 ? "/namespace" : "/namespaces")) {

@@ -125,7 +125,7 @@ public final class ServerCluster implements AutoCloseable {
         }
     }
 
-    /** The tool refuses such a server, and advises a restart. StandaloneStartIT shows the fault. */
+    /** Tests read the leaders from its report. StandaloneStartIT shows the fault. */
     private static void restartAfterMissedElection(ServerNode node) throws IOException {
         for (int i = 0; i < MAX_RESTARTS && NacosReadiness.missedItsElection(node); i++) {
             System.err.println("STARTED ONCE MORE: " + node + " missed its own election");

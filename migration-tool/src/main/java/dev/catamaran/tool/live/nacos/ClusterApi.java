@@ -133,7 +133,7 @@ public record ClusterApi(Transport transport, ServerKind kind) {
 
     /** Has the group's leader, which has this raft address, take a snapshot. */
     public void requestSnapshot(String group, String leader) throws IOException {
-        raftCommand(group, "doSnapshot", leader);
+        raftCommand(group, "doSnapshot", leader).requireOk();
     }
 
     /** Gives this server of 2.x the report that a peer would send about itself. */
@@ -178,16 +178,26 @@ public record ClusterApi(Transport transport, ServerKind kind) {
 
     /** Asks the group's leader to hand over to this raft address. A refusal has status 200 too. */
     public void transferLeader(String group, String successor) throws IOException {
-        raftCommand(group, "transferLeader", successor);
+        raftCommand(group, "transferLeader", successor).requireOk();
     }
 
-    private void raftCommand(String group, String command, String value) throws IOException {
+    /**
+     * Whether {@link #transferLeader} is known to succeed. Nacos 3.x gives every outcome the code
+     * 0.
+     */
+    boolean acceptsTransfer(String group, String successor) throws IOException {
+        int code =
+                raftCommand(group, "transferLeader", successor).jsonIfOk().path("code").asInt(-1);
+        return code == 200;
+    }
+
+    private ServerReply raftCommand(String group, String command, String value) throws IOException {
         String body =
                 JsonMapper.shared()
                         .writeValueAsString(
                                 Map.of("groupId", group, "command", command, "value", value));
         String path = kind.isV3() ? "/v3/admin/core/ops/raft" : "/v1/core/ops/raft";
-        transport.send(ServerCall.of("POST", path).jsonBody(body)).requireOk();
+        return transport.send(ServerCall.of("POST", path).jsonBody(body));
     }
 
     private JsonNode get(String path) throws IOException {

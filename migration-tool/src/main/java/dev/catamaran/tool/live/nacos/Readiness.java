@@ -113,7 +113,9 @@ public final class Readiness {
                         "has stopped applying the raft log of %s (%s)"
                                 .formatted(name, group.error()));
             }
-            if (group == null ? required : !hasLeader(group, node.raftAddress())) {
+            if (group == null
+                    ? required && !leadsUnreported(node, name)
+                    : !hasLeader(group, node.raftAddress())) {
                 leaderless.add(name);
             }
         }
@@ -130,6 +132,18 @@ public final class Readiness {
      */
     private static boolean hasLeader(Group group, String raftAddress) {
         return group.leader().isPresent() || group.members().equals(List.of(raftAddress));
+    }
+
+    /**
+     * The same race can hide a whole group. JRaft accepts a transfer to the leader itself without
+     * any change, but only once it has applied its log. In a cluster, the call would move the
+     * leader.
+     */
+    private boolean leadsUnreported(Node node, String group) throws IOException {
+        List<String> alone = List.of(node.raftAddress());
+        return !node.groups().isEmpty()
+                && node.groups().values().stream().allMatch(other -> other.members().equals(alone))
+                && new ClusterApi(server::probe, kind).acceptsTransfer(group, node.raftAddress());
     }
 
     private Optional<Doubt> notReady(String what) {
