@@ -1,7 +1,6 @@
 package dev.catamaran.server.boot;
 
 import dev.catamaran.server.boot.MemberLives.Begun;
-import dev.catamaran.server.lease.StopDelay;
 import dev.catamaran.server.lease.TopologyWatch;
 import dev.catamaran.server.member.ListSource;
 import dev.catamaran.server.member.lookup.AddressServer;
@@ -62,6 +61,8 @@ public final class CatamaranServer implements Callable<Integer> {
     static final int FAILED = 1;
     static final int USAGE = 2;
     static final int REFUSED = 3;
+    private static final MemberLives.Pause PAUSE =
+            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos());
 
     @Option(
             names = "--home",
@@ -105,7 +106,7 @@ public final class CatamaranServer implements Callable<Integer> {
     @Spec private @Nullable CommandSpec spec;
 
     private final Map<String, String> environment;
-    private final StopDelay stopDelay = new StopDelay();
+    private final StopDelay stopDelay = new StopDelay(PAUSE);
 
     CatamaranServer(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
@@ -121,11 +122,7 @@ public final class CatamaranServer implements Callable<Integer> {
         if (!addressServer) {
             // runs after a signal, once the ports are closed and the reports have ended
             SpringApplication.getShutdownHandlers().add(stopDelay);
-            return new MemberLives(
-                            this::begin,
-                            System::nanoTime,
-                            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()))
-                    .run(System.nanoTime());
+            return new MemberLives(this::begin, System::nanoTime, PAUSE).run(System.nanoTime());
         }
         Optional<ServerSettings> settings = settings();
         return settings.isPresent() ? serveAddresses(settings.get()) : USAGE;

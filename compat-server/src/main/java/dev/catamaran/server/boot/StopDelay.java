@@ -1,5 +1,6 @@
-package dev.catamaran.server.lease;
+package dev.catamaran.server.boot;
 
+import dev.catamaran.server.lease.Topology;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -8,23 +9,29 @@ import org.jspecify.annotations.Nullable;
  * Keeps a stopped member's process alive until each Nacos server has found its port closed.
  *
  * <p>They forward writes to the member until their reports to it have failed. A container's address
- * vanishes with its process, so both would otherwise wait for timeouts.
+ * vanishes with its process, so both would otherwise wait for timeouts. The time is fixed, because
+ * a closed port shows nothing of who has tried it.
  */
-public final class StopDelay implements Runnable {
+final class StopDelay implements Runnable {
     /** A Nacos server reports to one peer after the other, at this interval. */
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
 
     /** With the drain, the stop must fit into the 30 s that Kubernetes allows by default. */
     private static final Duration LIMIT = Duration.ofSeconds(13);
 
+    private final MemberLives.Pause pause;
     private volatile @Nullable Supplier<Topology> topology;
 
+    StopDelay(MemberLives.Pause pause) {
+        this.pause = pause;
+    }
+
     /** Turns the delay on, for a member that has started. */
-    public void enable(Supplier<Topology> topology) {
+    void enable(Supplier<Topology> topology) {
         this.topology = topology;
     }
 
-    Duration duration() {
+    private Duration duration() {
         Supplier<Topology> source = topology;
         if (source == null || source.get().present().stream().noneMatch(Topology.Server::isNacos)) {
             return Duration.ZERO;
@@ -37,7 +44,7 @@ public final class StopDelay implements Runnable {
     @Override
     public void run() {
         try {
-            Thread.sleep(duration().toMillis());
+            pause.take(duration());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

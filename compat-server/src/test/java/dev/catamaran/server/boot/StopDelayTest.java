@@ -1,9 +1,11 @@
-package dev.catamaran.server.lease;
+package dev.catamaran.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.server.lease.Topology;
 import dev.catamaran.server.lease.Topology.Dialect;
 import dev.catamaran.server.lease.Topology.Server;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +27,14 @@ class StopDelayTest {
         for (int i = 0; i < peers; i++) {
             servers.add(new Server("peer" + i + ":8848", dialect, running, false, true, false));
         }
-        StopDelay delay = new StopDelay();
-        assertThat(delay.duration()).as("after a failed start").isZero();
+        List<Duration> pauses = new ArrayList<>();
+        StopDelay delay = new StopDelay(pauses::add);
+        // as after a failed start
+        delay.run();
 
         delay.enable(() -> new Topology("self:8848", servers));
+        delay.run();
 
-        assertThat(delay.duration()).hasSeconds(seconds);
+        assertThat(pauses).containsExactly(Duration.ZERO, Duration.ofSeconds(seconds));
     }
 }
