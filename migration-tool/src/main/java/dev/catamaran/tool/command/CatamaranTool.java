@@ -44,7 +44,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "catamaran",
         description =
-                "Carries a Nacos cluster from 1.x to 2.x without losing an acknowledged write.",
+                "Upgrades a running Nacos to 2.5 or 3.x, with its services, configs and users.",
         synopsisSubcommandLabel = "VERB",
         subcommands = {
             RehearseCommand.class,
