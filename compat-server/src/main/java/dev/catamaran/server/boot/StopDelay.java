@@ -33,7 +33,9 @@ final class StopDelay implements Runnable {
 
     private Duration duration() {
         Supplier<Topology> source = topology;
-        if (source == null || source.get().present().stream().noneMatch(Topology.Server::isNacos)) {
+        if (source == null
+                || source.get().servers().stream()
+                        .noneMatch(one -> one.present() && one.isNacos())) {
             return Duration.ZERO;
         }
         Duration round =
