@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.upgrade.live.CommandProcess;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

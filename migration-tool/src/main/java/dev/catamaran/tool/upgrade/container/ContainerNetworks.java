@@ -24,7 +24,9 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
     }
 
     private Bash bash(String address, String... command) {
-        return Bash.of(platform.engine(address).onHost(List.of(command)));
+        return Bash.of(
+                platform.engine(address).programs(),
+                platform.engine(address).onHost(List.of(command)));
     }
 
     @Override

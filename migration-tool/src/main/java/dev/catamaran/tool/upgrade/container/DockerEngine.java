@@ -2,11 +2,11 @@ package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
-import dev.catamaran.tool.upgrade.hosts.Ssh;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
-import dev.catamaran.tool.upgrade.live.ProgramRunner;
 import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,6 +2,8 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
@@ -16,11 +18,13 @@ import java.util.stream.Stream;
 /** Reaches the hosts over ssh, for their packet filters and timers. */
 final class HostNetworks implements PacketFilter.Nodes {
 
+    private final ProgramRunner programs;
     private final Ssh ssh;
     private final Hosts hosts;
     private final Map<String, List<String>> ownAddresses = new ConcurrentHashMap<>();
 
-    HostNetworks(Ssh ssh, Hosts hosts) {
+    HostNetworks(ProgramRunner programs, Ssh ssh, Hosts hosts) {
+        this.programs = programs;
         this.ssh = ssh;
         this.hosts = hosts;
     }
@@ -32,7 +36,7 @@ final class HostNetworks implements PacketFilter.Nodes {
 
     @Override
     public Bash shell(String address) {
-        return ssh.shell(hosts.at(address).orElseThrow().ssh());
+        return Bash.of(programs, ssh.command(hosts.at(address).orElseThrow().ssh(), "bash -s"));
     }
 
     /** A host with several addresses may call from another one than it is listed by. */

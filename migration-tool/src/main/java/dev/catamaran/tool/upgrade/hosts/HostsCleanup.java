@@ -1,29 +1,16 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Lists and removes what an upgrade has left on hosts.
- *
- * @param directory the folder of the upgrade file
- */
-public record HostsCleanup(UpgradeFile file, Path directory) implements Cleanup {
-
-    private List<RemoteHost> nodes() {
-        Hosts hosts = file.hosts().orElseThrow();
-        Ssh ssh = new Ssh(hosts.sshConfig().map(directory::resolve));
-        return hosts.machines().stream().map(host -> new RemoteHost(ssh, file, host)).toList();
-    }
+/** Lists and removes what an upgrade has left on hosts. */
+record HostsCleanup(List<RemoteHost> nodes) implements Cleanup {
 
     @Override
     public List<Leftover> list() throws IOException, InterruptedException {

@@ -7,10 +7,11 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,9 +96,8 @@ public record HostsInit(
         Map<String, String> variables =
                 Map.of("port", Integer.toString(member.port()), "user", login);
         try {
-            return new Ssh(sshConfig)
-                    .call(destination, variables, List.of("discover"))
-                    .run(CommandProcess.Input.NONE, LIMIT);
+            return HostAction.of(new Ssh(sshConfig), destination, variables, List.of("discover"))
+                    .run(CommandProcess.WITHOUT_JOB, CommandProcess.Input.NONE, LIMIT);
         } catch (IOException e) {
             // ssh is missing or hangs, which is one finding among the others
             return new Output(Ssh.NOT_CONNECTED, "", String.valueOf(e.getMessage()));

@@ -8,9 +8,6 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -20,6 +17,10 @@ import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,12 +53,12 @@ public final class HostsPlatform implements ServerControl {
     }
 
     private RemoteHost at(String address) {
-        return new RemoteHost(ssh(), file, hosts.at(address).orElseThrow());
+        return new RemoteHost(context.programs(), ssh(), file, hosts.at(address).orElseThrow());
     }
 
     @Override
     public TrafficControl traffic() {
-        return new PacketFilter(file, new HostNetworks(ssh(), hosts));
+        return new PacketFilter(file, new HostNetworks(context.programs(), ssh(), hosts));
     }
 
     /** Runs the action of {@code node.sh} that has the command's name. */
@@ -66,7 +67,7 @@ public final class HostsPlatform implements ServerControl {
         List<String> action =
                 new ArrayList<>(List.of(request.command().key(), request.from(), request.to()));
         action.addAll(options);
-        Ssh.Call call = at(request.address()).call(action);
+        HostAction call = at(request.address()).call(action);
         Ssh.retry(
                 context.ticker(),
                 context.log(),
@@ -197,8 +198,11 @@ public final class HostsPlatform implements ServerControl {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        Ssh.Call call = at(request.address()).call(List.of("log-if-ended", name));
-        String[] parts = call.run(Input.NONE, QUESTION_LIMIT).out().split("(?m)^ended$", 2);
+        HostAction call = at(request.address()).call(List.of("log-if-ended", name));
+        String[] parts =
+                call.run(context.programs(), Input.NONE, QUESTION_LIMIT)
+                        .out()
+                        .split("(?m)^ended$", 2);
         return Stream.of(parts).skip(1).findFirst().map(CommandProcess::quoted);
     }
 
@@ -297,7 +301,7 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public Cleanup cleanup() {
-        return new HostsCleanup(file, context.directory());
+        return new HostsCleanup(file.addresses().stream().map(this::at).toList());
     }
 
     @Override

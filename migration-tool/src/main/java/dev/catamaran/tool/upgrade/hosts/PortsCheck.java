@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Node;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.node.PortProbe;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,9 +33,8 @@ final class PortsCheck {
         Map<RemoteHost, Process> running = new LinkedHashMap<>();
         try {
             for (RemoteHost node : nodes.keySet()) {
-                Ssh.Call call = node.call(action(node, nodes.keySet()));
-                Process process =
-                        new ProcessBuilder(call.command()).redirectErrorStream(true).start();
+                HostAction call = node.call(action(node, nodes.keySet()));
+                Process process = node.programs().open(call.command());
                 running.put(node, process);
                 process.getOutputStream().write(call.script());
                 process.getOutputStream().flush();

@@ -5,8 +5,10 @@ import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,9 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** One node of an upgrade file, as ssh reaches it. */
-record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
+record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) {
 
-    Ssh.Call call(List<String> action) {
+    HostAction call(List<String> action) {
         Hosts hosts = file.hosts().orElseThrow();
         String port = host.address().substring(host.ip().length() + 1);
         boolean sharesHost =
@@ -38,12 +40,12 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
         variables.put("mode", file.way() == Way.SINGLE ? "standalone" : "cluster");
         variables.put("layout", hosts.inPlace() ? Hosts.IN_PLACE : Hosts.SEPARATE);
         variables.put("suffix", sharesHost ? "-" + port : "");
-        return ssh.call(host.ssh(), variables, action);
+        return HostAction.of(ssh, host.ssh(), variables, action);
     }
 
     Output ask(String... action) throws IOException, InterruptedException {
         return call(List.of(action))
-                .runWithRetry(CommandProcess.Input.NONE, file.times().command());
+                .runWithRetry(programs, CommandProcess.Input.NONE, file.times().command());
     }
 
     /**
@@ -53,6 +55,7 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
         Output output =
                 call(List.of("secret-seed", replace ? "replace" : "keep"))
                         .runWithRetry(
+                                programs,
                                 out -> out.write((seed + "\n").getBytes(StandardCharsets.UTF_8)),
                                 file.times().command());
         String saved = Facts.parse(output.out()).text("seed");
@@ -111,7 +114,7 @@ record RemoteHost(Ssh ssh, UpgradeFile file, Host host) {
         log.accept("  copying %s to %s".formatted(what, host.ssh()));
         Output output =
                 call(List.of("install-" + what, stamp))
-                        .runWithRetry(archive, file.times().command());
+                        .runWithRetry(programs, archive, file.times().command());
         if (output.exitCode() != 0) {
             throw new IOException(
                     "%s cannot be installed there: %s".formatted(what, output.error()));

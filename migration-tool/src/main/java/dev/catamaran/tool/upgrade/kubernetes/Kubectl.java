@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.JobStore;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -51,8 +52,6 @@ record JournalStore(
         implements JobStore {
 
     private static final JsonMapper JSON = JsonMapper.shared();
-
-    static final String CARRIED = "carried.jsonl";
 
     private static final String PROGRESS = "progress.json";
     private static final String FINGERPRINT = "fingerprint.json";
@@ -224,12 +223,13 @@ record JournalStore(
     @Override
     public void saveCarried(RegistryTable records, String source) throws IOException {
         RecordSet set = RecordSet.of(records);
-        ExportFile.write(set, ExportHeader.of(set, source, version), folder.resolve(CARRIED));
+        ExportFile.write(
+                set, ExportHeader.of(set, source, version), CommandProcess.carriedFile(folder));
     }
 
     @Override
     public RegistryTable carried() throws IOException {
-        return ExportFile.read(folder.resolve(CARRIED)).records().effective();
+        return ExportFile.read(CommandProcess.carriedFile(folder)).records().effective();
     }
 
     private Path exportFile() {

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

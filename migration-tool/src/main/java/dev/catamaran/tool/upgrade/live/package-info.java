@@ -1,4 +1,4 @@
-/** Connects the driver to servers, processes and the job journal. */
+/** Connects the driver to servers and the job journal. */
 @NullMarked
 package dev.catamaran.tool.upgrade.live;
 

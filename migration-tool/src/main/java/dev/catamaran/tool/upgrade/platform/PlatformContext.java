@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.platform;
 
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.live.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 

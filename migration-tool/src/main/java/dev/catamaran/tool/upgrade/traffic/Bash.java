@@ -2,8 +2,9 @@ package dev.catamaran.tool.upgrade.traffic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,11 +19,11 @@ public interface Bash {
     String run(String script) throws IOException, InterruptedException;
 
     /** The shell behind a command that ends in {@code bash -s}. */
-    static Bash of(List<String> command) {
+    static Bash of(ProgramRunner programs, List<String> command) {
         return script -> {
             CommandProcess.Output output =
-                    CommandProcess.capture(
-                            new ProcessBuilder(command),
+                    programs.askWithin(
+                            command,
                             out -> out.write(script.getBytes(UTF_8)),
                             Duration.ofSeconds(15));
             if (output.exitCode() != 0) {

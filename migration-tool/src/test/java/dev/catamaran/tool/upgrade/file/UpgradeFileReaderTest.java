@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.live.ProcessRunner;
+import dev.catamaran.tool.upgrade.process.ProcessRunner;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.catamaran.tool.upgrade.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.container.FakeContainer;
-import dev.catamaran.tool.upgrade.live.ProgramRunner;
 import dev.catamaran.tool.upgrade.platform.FakePrograms;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.PlatformContract;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;

@@ -10,9 +10,11 @@ import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.NodeSettings;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -362,20 +364,21 @@ script-refuses=1
         String dir = folder + "/it's $(touch x) here";
         Path source = Files.createDirectories(folder.resolve("source"));
         Path file = Files.writeString(source.resolve("file"), "content");
-        Ssh.Call call =
-                new Ssh(Optional.empty())
-                        .call(
-                                "nobody",
-                                Map.of("dir", dir, "user", System.getProperty("user.name")),
-                                List.of("install-catamaran", "a stamp"));
-        Ssh.Call local =
-                new Ssh.Call(
+        HostAction call =
+                HostAction.of(
+                        new Ssh(Optional.empty()),
+                        "nobody",
+                        Map.of("dir", dir, "user", System.getProperty("user.name")),
+                        List.of("install-catamaran", "a stamp"));
+        HostAction local =
+                new HostAction(
                         List.of("sh", "-c", call.command().get(call.command().size() - 1)),
                         call.script());
 
         for (int repeat = 0; repeat < 2; repeat++) {
             CommandProcess.Output output =
                     local.run(
+                            CommandProcess.WITHOUT_JOB,
                             new Bundle(new TreeMap<>(Map.of("bin/file", file)))::writeTar,
                             Duration.ofMinutes(1));
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.container.ContainerLog;
-import dev.catamaran.tool.upgrade.live.CommandProcess;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class NodeScriptTest {
     void install() throws Exception {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.setPosixFilePermissions(
-                Files.writeString(root.resolve("scripts"), Ssh.scripts()),
+                Files.writeString(root.resolve("scripts"), HostAction.scripts()),
                 PosixFilePermissions.fromString("rw-r--r--"));
         prepare(
                 "mkdir -p nacos/conf upgrade/nacos1 etc/cron.d $units/a.wants; :"

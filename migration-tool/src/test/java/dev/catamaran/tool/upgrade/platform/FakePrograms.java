@@ -3,9 +3,9 @@ package dev.catamaran.tool.upgrade.platform;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.file.CommandName;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
-import dev.catamaran.tool.upgrade.live.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class FilterScriptTest {
 
-    private static final Bash LOCAL = Bash.of(List.of("bash", "-s"));
+    private static final Bash LOCAL = Bash.of(CommandProcess.WITHOUT_JOB, List.of("bash", "-s"));
 
     /** The last part of each caller's address. */
     private static final Map<String, Integer> CALLERS = Map.of("driver", 2, "peer", 3, "client", 4);
@@ -116,7 +117,9 @@ class FilterScriptTest {
                                 for port in 7848 8848 9848 9849; do (: <>/dev/tcp/10.43.0.1/$port) || echo %s:$port; done
                                 """
                                         .formatted(number, name)));
-        return Bash.of(List.of("ip", "netns", "exec", callers, "bash", "-s"))
+        return Bash.of(
+                        CommandProcess.WITHOUT_JOB,
+                        List.of("ip", "netns", "exec", callers, "bash", "-s"))
                 .run(script.toString())
                 .lines()
                 .toList();

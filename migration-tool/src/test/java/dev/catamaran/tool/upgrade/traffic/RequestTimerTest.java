@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,7 +54,9 @@ class RequestTimerTest {
 
     private RequestTimer timer(int seconds) {
         return new RequestTimer(
-                Bash.of(List.of("bash", "-s")), address, Duration.ofSeconds(seconds));
+                Bash.of(CommandProcess.WITHOUT_JOB, List.of("bash", "-s")),
+                address,
+                Duration.ofSeconds(seconds));
     }
 
     private String request(String token) throws IOException {

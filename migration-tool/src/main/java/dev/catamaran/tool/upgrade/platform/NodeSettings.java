@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.hosts;
+package dev.catamaran.tool.upgrade.platform;
 
 import static java.util.stream.Collectors.joining;
 

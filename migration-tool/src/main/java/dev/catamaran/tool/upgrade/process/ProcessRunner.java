@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.live;
+package dev.catamaran.tool.upgrade.process;
 
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;

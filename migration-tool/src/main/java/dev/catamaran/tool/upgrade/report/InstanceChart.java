@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.live;
+package dev.catamaran.tool.upgrade.report;
 
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Instant;

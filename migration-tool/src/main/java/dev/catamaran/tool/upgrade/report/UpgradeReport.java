@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.live;
+package dev.catamaran.tool.upgrade.report;
 
 import static dev.catamaran.tool.model.Html.escape;
 import static java.util.stream.Collectors.joining;

@@ -1,13 +1,14 @@
-package dev.catamaran.tool.upgrade.live;
+package dev.catamaran.tool.upgrade.process;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Input;
-import dev.catamaran.tool.upgrade.live.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
 
 /** Runs the programs of the driver's machine, such as ssh and docker. */
@@ -32,5 +33,18 @@ public interface ProgramRunner {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Output ended = ask(command, input, out);
         return new Output(ended.exitCode(), SavedText.decode(out.toByteArray()), ended.err());
+    }
+
+    /** The same with a time limit of its own. */
+    default Output askWithin(List<String> command, Input input, Duration limit)
+            throws IOException, InterruptedException {
+        return CommandProcess.capture(new ProcessBuilder(command), input, limit);
+    }
+
+    /**
+     * Starts a program that runs until its standard input is closed. Its errors join its output.
+     */
+    default Process open(List<String> command) throws IOException {
+        return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 }

@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.hosts;
+package dev.catamaran.tool.upgrade.process;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.live;
+package dev.catamaran.tool.upgrade.process;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.DurableFiles;
@@ -98,7 +98,7 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
 
     /** The export of the records that the current step of a job has saved from a running server. */
     public static Path carriedFile(Path job) {
-        return job.resolve(JournalStore.CARRIED);
+        return job.resolve("carried.jsonl");
     }
 
     private Path records() {

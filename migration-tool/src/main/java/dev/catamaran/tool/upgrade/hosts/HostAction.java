@@ -1,0 +1,73 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * One action of the host scripts, ready to be started over ssh. The scripts and their variables
+ * travel on standard input, so no login shell reads an operator's text.
+ */
+record HostAction(List<String> command, byte[] script) {
+
+    static HostAction of(
+            Ssh ssh, String destination, Map<String, String> variables, List<String> action) {
+        StringBuilder text = new StringBuilder();
+        new TreeMap<>(variables)
+                .forEach((name, value) -> text.append(name + "=" + Bash.quoted(value) + "\n"));
+        text.append("set -- " + Bash.line(action) + "\n");
+        byte[] script = (text + scripts()).getBytes(UTF_8);
+        // dd reads no byte beyond the script
+        return new HostAction(
+                ssh.command(
+                        destination,
+                        "bash -c 'eval \"$(dd bs=%d count=1 iflag=fullblock 2>/dev/null)\"' catamaran-%s"
+                                .formatted(script.length, action.get(0))),
+                script);
+    }
+
+    /** The functions of all actions, and the call of the one that the arguments name. */
+    static String scripts() {
+        return Resources.text("hosts/node.sh")
+                + Resources.text("hosts/in-place.sh")
+                + Resources.text("hosts/cleanup.sh")
+                + "main \"$@\"\n";
+    }
+
+    /** The script, followed by the action's own input. */
+    Input followedBy(Input rest) {
+        return out -> {
+            out.write(script);
+            rest.writeTo(out);
+        };
+    }
+
+    Output run(ProgramRunner programs, Input input, Duration limit)
+            throws IOException, InterruptedException {
+        return programs.askWithin(command, followedBy(input), limit);
+    }
+
+    /**
+     * Tries once more after a failed connection. More attempts with a wrong login could lock it.
+     */
+    Output runWithRetry(ProgramRunner programs, Input input, Duration limit)
+            throws IOException, InterruptedException {
+        Output output = run(programs, input, limit);
+        if (output.exitCode() != Ssh.NOT_CONNECTED) {
+            return output;
+        }
+        Ticker.SYSTEM.pause(Duration.ofSeconds(1));
+        return run(programs, input, limit);
+    }
+}
