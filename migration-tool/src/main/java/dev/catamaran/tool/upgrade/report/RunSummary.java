@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The few lines with which a run ends, and its report begins. */
-public final class RunSummary {
+final class RunSummary {
     private static final String OUTAGE = "no server answered for";
 
     /** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
@@ -21,7 +21,7 @@ public final class RunSummary {
 
     private RunSummary() {}
 
-    public static List<String> lines(Driver.Result result, List<Event> events) {
+    static List<String> lines(Driver.Result result, List<Event> events) {
         List<JobProgress.StepResult> done = result.progress().done();
         if (done.isEmpty()) {
             return List.of();

@@ -85,11 +85,11 @@ public record UpgradeReport(
         };
     }
 
-    List<String> summary() {
+    public List<String> summary() {
         return RunSummary.lines(result, events);
     }
 
-    List<String> harm() {
+    public List<String> harm() {
         return events.stream()
                 .filter(event -> event.kind() == Event.Kind.HARM)
                 .map(Event::text)
@@ -111,7 +111,7 @@ public record UpgradeReport(
         };
     }
 
-    String html(String version, Instant now) {
+    public String html(String version, Instant now) {
         List<String> verdict = new ArrayList<>();
         if (!result.message().isEmpty()) {
             verdict.add(result.message());
