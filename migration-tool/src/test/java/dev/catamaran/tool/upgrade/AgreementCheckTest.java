@@ -8,7 +8,6 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Inventory;
-import dev.catamaran.tool.upgrade.platform.PlatformContract;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ class AgreementCheckTest {
     private final Map<String, List<InstanceRecord>> nodes =
             new TreeMap<>(Map.of("a", instances("quiet", "busy/v1"), "b", instances("quiet")));
     private final List<String> readings = new ArrayList<>();
-    private final Ticker ticker = new PlatformContract.InstantTicker();
+    private final Ticker ticker = new InstantTicker();
     private final Baseline before = Baseline.of(List.of(inventory("a")));
     private final Observer.Check check =
             new Observer(new Simulation(1).observer().file(), cluster(), ticker, line -> {})

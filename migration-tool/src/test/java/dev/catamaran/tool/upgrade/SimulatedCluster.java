@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Servers, their homes and writing clients in virtual time. It notes as a violation whatever would
@@ -104,6 +105,8 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     Optional<String> hold = Optional.empty();
     List<String> preflight = List.of();
     Machine leader;
+    String companion = COMPANION;
+    boolean hasHooks = true;
     boolean companionRuns;
     boolean schemaApplied;
     boolean mayStopAll;
@@ -153,11 +156,13 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     private long watchedMs;
 
     SimulatedCluster(long seed, int size) {
+        this(seed, IntStream.rangeClosed(1, size).mapToObj(i -> "10.0.0." + i + ":8848").toList());
+    }
+
+    SimulatedCluster(long seed, List<String> addresses) {
         random = new Random(seed);
-        for (int i = 1; i <= size; i++) {
-            machines.add(new Machine("10.0.0." + i + ":8848"));
-        }
-        leader = machines.get(random.nextInt(size));
+        addresses.forEach(address -> machines.add(new Machine(address)));
+        leader = machines.get(random.nextInt(machines.size()));
         for (int i = 0; i < 20; i++) {
             ephemeral.add("app-" + i);
         }
@@ -173,7 +178,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         turnedOffByOperator.add(machine.address);
     }
 
-    private boolean answers(Machine machine) {
+    boolean answers(Machine machine) {
         return machine.process != Software.NONE && machine.answersAtMs <= nowMs;
     }
 
@@ -567,7 +572,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     @Override
     public Optional<String> logIfEnded(CommandName start, String address) {
-        return !address.equals(COMPANION) && machine(address).process == Software.NONE
+        return !address.equals(companion) && machine(address).process == Software.NONE
                 ? Optional.of("OutOfMemoryError")
                 : Optional.empty();
     }
@@ -575,7 +580,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public boolean isStopped(String address) {
         return seesProcesses
-                && (address.equals(COMPANION)
+                && (address.equals(companion)
                         ? !companionRuns
                         : machine(address).process == Software.NONE);
     }
@@ -585,7 +590,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         String command = name.key() + " " + address;
         boolean stopsNothing =
                 name.key().startsWith("stop-")
-                        && (address.equals(COMPANION)
+                        && (address.equals(companion)
                                 ? !companionRuns
                                 : machine(address).process != software(name));
         if (failing.contains(name.key()) || failing.contains(command) || stopsNothing) {
@@ -599,21 +604,21 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                 command,
                 () -> {
                     commands.add(command);
-                    if (address.equals(COMPANION)) {
-                        forbid(
-                                name == CommandName.START_COMPANION && companionRuns,
-                                "second companion");
-                        forbid(name == CommandName.START_COMPANION && !schemaApplied, "old schema");
-                        companionRuns = name == CommandName.START_COMPANION;
-                        companionAnswersAtMs = nowMs + 20_000;
-                        companionIsStale =
-                                machines.stream()
-                                        .noneMatch(one -> one.process == Software.CATAMARAN);
+                    if (address.equals(companion)) {
+                        setCompanion(name == CommandName.START_COMPANION);
                     } else {
                         apply(name, machine(address));
                     }
                     advance(random.nextInt(3_000));
                 });
+    }
+
+    void setCompanion(boolean runs) {
+        forbid(runs && companionRuns, "second companion");
+        forbid(runs && !schemaApplied, "old schema");
+        companionRuns = runs;
+        companionAnswersAtMs = nowMs + 20_000;
+        companionIsStale = machines.stream().noneMatch(one -> one.process == Software.CATAMARAN);
     }
 
     private static Software software(CommandName name) {
@@ -666,7 +671,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                             && nowMs - lastJoinMs < SETTLE_MS
                             && machine.answersAtMs != lastJoinMs,
                     "no time to settle");
-            forbid(!mayStopAll && machine.getsTraffic, "a server with traffic was stopped");
+            forbid(
+                    hasHooks && !mayStopAll && machine.getsTraffic,
+                    "a server with traffic was stopped");
             requirePausedChecks(machine);
             boolean otherNacos =
                     machines.stream()
@@ -695,7 +702,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         }
     }
 
-    private void start(Machine machine, Software software) {
+    void start(Machine machine, Software software) {
         forbid(machine.process != Software.NONE, "a second server was started on one home");
         switch (software) {
             case CATAMARAN ->

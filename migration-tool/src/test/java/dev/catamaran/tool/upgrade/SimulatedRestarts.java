@@ -189,9 +189,13 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                             && !hasLeftOldRaft(address)
                             && !refusingWrites.contains(address),
                     "writes were forwarded to the old raft");
-            rules.put(address, new Rule(access, cluster.nowMs() + TIMEOUT.toMillis()));
+            setAccess(address, access);
         }
         return hasFilter;
+    }
+
+    void setAccess(String address, Access access) {
+        rules.put(address, new Rule(access, cluster.nowMs() + TIMEOUT.toMillis()));
     }
 
     @Override

@@ -49,7 +49,7 @@ final class SimulatedSwaps implements SwapClient {
         this.cluster = cluster;
     }
 
-    private static Software software(String release) {
+    static Software software(String release) {
         return Software.valueOf("NACOS_" + release.charAt(0));
     }
 
@@ -107,7 +107,7 @@ final class SimulatedSwaps implements SwapClient {
         }
     }
 
-    private void start(SimulatedCluster.Machine machine, String release) {
+    void start(SimulatedCluster.Machine machine, String release) {
         cluster.forbid(
                 cluster.machines.size() > 1 && cluster.storedChecks,
                 "a starting server expires instances");
@@ -182,7 +182,7 @@ final class SimulatedSwaps implements SwapClient {
 
     @Override
     public void reloadConfigs(String address) throws IOException {
-        if (address.equals(SimulatedCluster.COMPANION)) {
+        if (address.equals(cluster.companion)) {
             cluster.companionIsStale &=
                     cluster.machines.stream().noneMatch(one -> one.process == Software.CATAMARAN);
             return;

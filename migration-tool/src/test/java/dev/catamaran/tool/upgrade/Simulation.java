@@ -17,6 +17,8 @@ import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,9 @@ public final class Simulation implements JobStore {
     private static final Map<String, UpgradeFile> FILES = new HashMap<>();
 
     final SimulatedCluster cluster;
+    Platform platform;
+    Optional<UpgradeFile> file = Optional.empty();
+    Optional<Path> carriedFile = Optional.empty();
 
     Optional<String> until = Optional.empty();
     Optional<String> targetRelease = Optional.empty();
@@ -69,6 +74,7 @@ public final class Simulation implements JobStore {
     /** Another operator has a journal of their own. */
     Simulation(SimulatedCluster cluster, String operator) {
         this.cluster = cluster;
+        this.platform = cluster;
         this.operator = operator;
     }
 
@@ -95,19 +101,35 @@ public final class Simulation implements JobStore {
     }
 
     Result upgrade() {
-        return run(admission -> admission.upgrade(cluster, accepted));
+        return run(admission -> admission.upgrade(platform, accepted));
     }
 
     Result restart() {
-        return run(admission -> admission.restart(cluster));
+        return run(admission -> admission.restart(platform));
     }
 
     Result rollback() {
         cluster.mayStopAll = true;
-        return run(admission -> admission.rollback(() -> targetRelease));
+        return run(
+                admission ->
+                        admission.rollback(
+                                () -> targetRelease.or(platform.inspector()::targetRelease)));
+    }
+
+    /** The number of the job that the next run resumes or begins. */
+    int nextJob() {
+        return saved == null ? jobs + 1 : jobs;
+    }
+
+    boolean isUndoing() {
+        return saved != null && saved.mark(Undo.CAUSE).isPresent();
     }
 
     public Observer observer() {
+        return new Observer(file.orElseGet(this::exampleFile), cluster, cluster, output::add);
+    }
+
+    private UpgradeFile exampleFile() {
         int size = cluster.machines.size();
         UpgradeFile file = file(Math.max(3, size), undoesHarm ? "on-harm: undo" : "");
         if (!cluster.swaps.releases.isEmpty()) {
@@ -127,12 +149,15 @@ public final class Simulation implements JobStore {
                             Optional.empty(),
                             file.rateLimit());
         }
-        return new Observer(file, cluster, cluster, output::add);
+        return file;
     }
 
     @Override
-    public void saveCarried(RegistryTable records, String source) {
+    public void saveCarried(RegistryTable records, String source) throws IOException {
         carried = records;
+        if (carriedFile.isPresent()) {
+            Files.writeString(carriedFile.get(), "export of " + source);
+        }
     }
 
     @Override
@@ -174,7 +199,7 @@ public final class Simulation implements JobStore {
                         "host",
                         accepted,
                         step -> confirms);
-        Result result = new Driver(observer, cluster, this, progress, options).run();
+        Result result = new Driver(observer, platform, this, progress, options).run();
         if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED, Outcome.RESTARTED)
                 .contains(result.outcome())) {
             saved = null;

@@ -1,10 +1,9 @@
 package dev.catamaran.tool.upgrade.container;
 
+import static dev.catamaran.tool.upgrade.container.FakeImages.option;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.platform.FakePrograms;
-import dev.catamaran.tool.upgrade.platform.PlatformContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
@@ -20,60 +18,92 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A Docker engine with Compose, whose containers hold their data in themselves or in a volume. */
-public final class FakeEngine implements FakePrograms {
+final class FakeEngine implements FakePrograms.Program {
 
-    private static final class Instance {
+    static final class Instance {
         String name = "";
         String id = "";
         String image = "";
+        String imageId = "";
         String definition = "";
         String volume = "";
         String composeFile = "";
-        boolean running;
+        String restart = "";
+        FakeVolume data = new FakeVolume();
+        boolean hasSettings;
+        long filteredUntilMs;
 
-        String storage() {
-            return volume.isEmpty() ? id : volume;
-        }
+        /** 0 while it is stopped. */
+        int pid;
     }
 
-    private final Map<String, Instance> containers = new TreeMap<>();
-    private final Map<String, String> storage = new HashMap<>();
-    private int created;
+    final Map<String, Instance> containers = new TreeMap<>();
 
-    /** Starts an operator's container without a volume, and returns its id. */
-    public String install(String name) {
-        Instance container = create(name, PlatformContract.OLD, "", "");
-        container.running = true;
-        storage.put(container.id, PlatformContract.RECORDS);
-        return container.id;
+    /** The ID of each image that is known under another name too. */
+    final Map<String, String> tags = new HashMap<>();
+
+    private final Map<String, FakeVolume> volumes = new HashMap<>();
+    private final FakeImages images;
+    private int serial;
+
+    FakeEngine(FakeImages images) {
+        this.images = images;
     }
 
-    public Set<String> names() {
-        return containers.keySet();
+    String imageId(String image) {
+        return tags.getOrDefault(image, image);
     }
 
-    public String running(String name) {
-        return containers.get(name).running ? containers.get(name).image : "";
-    }
-
-    public String data(String name) {
-        return storage.getOrDefault(containers.get(name).storage(), "");
-    }
-
-    private Instance create(String name, String image, String definition, String volume) {
+    Instance create(String name, String image, String definition, String volume, String restart)
+            throws IOException {
         Instance old = containers.get(name);
         if (old != null && old.definition.equals(definition)) {
             return old;
         }
-        assertThat(old != null && old.running).as("a running container is replaced").isFalse();
+        if (old != null && old.pid != 0) {
+            throw new IOException("cannot remove the running container " + name);
+        }
+        containers.remove(name);
+        images.requireSpace();
         Instance container = new Instance();
         container.name = name;
-        container.id = "id" + ++created;
+        container.id = "%08d".formatted(++serial);
         container.image = image;
+        container.imageId = imageId(image);
         container.definition = definition;
         container.volume = volume;
+        container.restart = restart;
+        if (!volume.isEmpty()) {
+            container.data = volume(volume);
+        }
         containers.put(name, container);
         return container;
+    }
+
+    private FakeVolume volume(String name) {
+        return volumes.computeIfAbsent(name, absent -> new FakeVolume());
+    }
+
+    void start(Instance container) {
+        assertThat(container.hasSettings || !container.image.equals(FakeImages.CATAMARAN))
+                .as("a member has its settings")
+                .isTrue();
+        if (container.pid == 0) {
+            container.pid = ++serial;
+            container.filteredUntilMs = 0;
+        }
+    }
+
+    void reboot() {
+        for (Instance container : containers.values()) {
+            boolean returns =
+                    container.restart.equals("always")
+                            || (container.restart.equals("unless-stopped") && container.pid != 0);
+            container.pid = 0;
+            if (returns) {
+                start(container);
+            }
+        }
     }
 
     private Optional<Instance> find(String key) {
@@ -82,100 +112,213 @@ public final class FakeEngine implements FakePrograms {
                 .findFirst();
     }
 
-    private static String option(List<String> command, String pattern) {
-        return command.stream()
-                .filter(word -> word.matches(pattern))
-                .map(word -> word.replaceFirst(pattern, "$1"))
-                .findFirst()
-                .orElse("");
+    /** The key is a name or an ID, which a colon and a path may follow. */
+    private Instance get(String key) throws IOException {
+        return find(key.replaceFirst(":.*", ""))
+                .orElseThrow(() -> new IOException("No such container: " + key));
+    }
+
+    private Instance running(String key) throws IOException {
+        if (get(key).pid == 0) {
+            throw new IOException("the container " + key + " is not running");
+        }
+        return get(key);
+    }
+
+    private static String last(List<String> command) {
+        return command.get(command.size() - 1);
+    }
+
+    private static String dataVolume(List<String> command) {
+        return option(command, "--volume=(.*):" + EnginePlatform.DATA);
     }
 
     @Override
     public byte[] answer(List<String> command, String input) throws IOException {
-        String last = command.get(command.size() - 1);
-        if (last.contains("nacos-server.jar")) {
-            return FakeContainer.jar("2.5.1");
+        if (command.contains("--entrypoint=")) {
+            return images.read(command.get(command.size() - 4), new FakeVolume(), last(command));
         }
-        String volume = option(command, "--volume=(.*):/home/nacos/data");
-        String out = "";
-        switch (command.get(command.get(0).equals("sh") ? 3 : 1)) {
-            case "ps" -> out = String.join("\n", names());
-            case "container" ->
-                    out =
-                            JsonMapper.shared()
-                                    .writeValueAsString(
-                                            command.stream()
-                                                    .skip(3)
-                                                    .flatMap(key -> find(key).stream())
-                                                    .map(FakeEngine::inspect)
-                                                    .toList());
-            case "image" -> out = last;
-            case "start", "stop" -> find(last).orElseThrow().running = command.contains("start");
-            case "rm" -> containers.remove(find(last).orElseThrow().name);
-            case "exec" -> assertThat(find(command.get(2)).orElseThrow().running).isTrue();
-            case "cp" ->
-                    out = data(find(command.get(2).replaceFirst(":.*", "")).orElseThrow().name);
-            case "copy-in" -> assertThat(input).contains("\"version\"");
-            case "create" -> create(command.get(4), last, command.get(5), volume);
-            case "compose" -> out = compose(command, last);
-            case "run" -> out = runOnce(command, volume, input);
-            default -> throw new AssertionError(command);
+        if (command.get(1).equals("exec") && command.contains("sh")) {
+            Instance container = running(command.get(2));
+            return images.read(container.imageId, container.data, last(command));
         }
-        assertThat(command.toString()).doesNotContain(FakeContainer.TOKEN, FakeContainer.PASSWORD);
+        String out =
+                switch (command.get(0)) {
+                    case "docker" -> docker(command, input);
+                    case "sh" -> script(command, input);
+                    case "bash" -> filter(input.lines().limit(10).toList());
+                    default -> throw new AssertionError(command);
+                };
         return out.getBytes(UTF_8);
     }
 
-    private String runOnce(List<String> command, String volume, String input) {
-        if (!volume.isEmpty()) {
-            storage.put(volume, input);
+    private String filter(List<String> variables) {
+        int pid = Integer.parseInt(option(variables, "pid='(.*)'"));
+        Instance container =
+                containers.values().stream()
+                        .filter(one -> one.pid == pid)
+                        .findFirst()
+                        .orElseThrow();
+        switch (option(variables, "action='(.*)'")) {
+            case "probe" -> {}
+            case "everyone" -> container.filteredUntilMs = 0;
+            default ->
+                    container.filteredUntilMs =
+                            images.run().nowMs()
+                                    + 1000 * Long.parseLong(option(variables, "seconds='(.*)'"));
         }
-        find(option(command, "--volumes-from=(.*)"))
-                .ifPresent(
-                        server -> {
-                            assertThat(server.running)
-                                    .as("the data of a running server is changed")
-                                    .isFalse();
-                            storage.merge(
-                                    server.volume,
-                                    " " + command.get(command.indexOf("home") + 1),
-                                    String::concat);
-                        });
-        return "rebuild-logs";
+        return "nft";
     }
 
-    private String compose(List<String> command, String name) throws IOException {
+    private String script(List<String> command, String input) throws IOException {
+        if (command.contains("create")) {
+            create(
+                    command.get(4),
+                    last(command),
+                    command.get(5),
+                    dataVolume(command),
+                    option(command, "--restart=(.*)"));
+        } else if (command.contains("copy-in")) {
+            images.requireSpace();
+            get(last(command)).hasSettings = input.contains("\"version\"");
+        } else {
+            assertThat(command.get(2)).containsAnyOf("systemctl", "/proc/net/tcp");
+        }
+        return "";
+    }
+
+    private String docker(List<String> command, String input) throws IOException {
+        return switch (command.get(1)) {
+            case "context" -> "unix:///fake";
+            case "ps" -> String.join("\n", containers.keySet());
+            case "container" ->
+                    command.stream()
+                            .skip(3)
+                            .flatMap(key -> find(key).stream())
+                            .map(this::inspect)
+                            .toList()
+                            .toString();
+            case "image" -> command.contains("--format") ? imageId(last(command)) : "[{}]";
+            case "diff", "logs" -> "";
+            case "exec" -> {
+                // the answer of timer.sh
+                running(command.get(3));
+                yield "running";
+            }
+            case "cp" -> {
+                images.requireSpace();
+                yield get(command.get(2)).data.pack();
+            }
+            case "compose" -> compose(command);
+            case "run" -> runOnce(command, input);
+            default -> {
+                change(command);
+                yield "";
+            }
+        };
+    }
+
+    private void change(List<String> command) throws IOException {
+        switch (command.get(1)) {
+            case "start" -> start(get(last(command)));
+            case "stop" -> get(last(command)).pid = 0;
+            case "rm" -> containers.remove(get(last(command)).name);
+            case "tag" -> {
+                tags.put(last(command), command.get(2));
+                // a pull moves the floating tag, so the way back needs this one
+                tags.replace("nacos:latest", "nacos:3.9.9");
+            }
+            default -> throw new AssertionError(command);
+        }
+    }
+
+    private String runOnce(List<String> command, String input) throws IOException {
+        if (command.contains("schema")) {
+            running(option(command, "--network=container:(.*)"));
+            return images.schema(command);
+        }
+        if (command.contains("home")) {
+            Instance server = get(option(command, "--volumes-from=(.*)"));
+            assertThat(server.volume).as("the volume of %s", server.name).isNotEmpty();
+            return images.home(command, server.data, input);
+        }
+        if (!command.contains("--version")) {
+            FakeVolume volume = volume(dataVolume(command));
+            volume.clear();
+            images.requireSpace();
+            volume.unpack(input);
+        }
+        return "";
+    }
+
+    String compose(List<String> command) throws IOException {
+        if (command.contains("run")) {
+            return images.schema(command);
+        }
         String file = option(command, "--file=(.*)");
         JsonNode project =
                 JsonMapper.shared()
                         .valueToTree(new Yaml().<Object>load(Files.readString(Path.of(file))));
         if (command.contains("up")) {
+            String name = last(command);
             JsonNode service = project.path("services").path(name);
+            Map<String, String> mounts = new HashMap<>();
+            service.path("volumes")
+                    .forEach(
+                            mount ->
+                                    mounts.put(
+                                            mount.path("target").asString(),
+                                            mount.path("source").asString()));
+            // Compose stops and removes the old container only once it has made the new one
+            if (find(name).filter(old -> !old.definition.equals(service.toString())).isPresent()) {
+                images.requireSpace();
+                containers.remove(name);
+            }
             Instance container =
                     create(
                             name,
                             service.path("image").asString(),
                             service.toString(),
-                            service.at("/volumes/0/source").asString(""));
+                            mounts.getOrDefault(EnginePlatform.DATA, ""),
+                            service.path("restart").asString(""));
             container.composeFile = file;
-            container.running |= command.contains("--detach");
+            container.hasSettings = mounts.containsKey(EnginePlatform.SAVED_SETTINGS);
+            if (command.contains("--detach")) {
+                start(container);
+            }
         }
         return project.toString();
     }
 
-    private static JsonNode inspect(Instance one) {
+    private JsonNode inspect(Instance one) {
         ObjectNode json =
                 JsonMapper.shared()
                         .createObjectNode()
                         .put("Id", one.id)
                         .put("Name", "/" + one.name)
-                        .put("Image", one.image);
-        json.withObject("/State").put("Status", one.running ? "running" : "exited");
-        json.withObject("/NetworkSettings/Networks/bridge").put("IPAddress", "127.0.0.2");
-        json.withArray("/Mounts").addObject().put("Name", one.volume);
-        json.withObject("/Config/Labels")
-                .put("com.docker.compose.project", "p")
-                .put("com.docker.compose.service", one.name)
-                .put("com.docker.compose.project.config_files", one.composeFile);
+                        .put("Image", one.imageId);
+        json.putObject("State")
+                .put("Status", one.pid != 0 ? "running" : "exited")
+                .put("Pid", one.pid)
+                .put("StartedAt", "2020-01-01T00:00:00Z");
+        json.putObject("HostConfig")
+                .put("NetworkMode", "net")
+                .putObject("RestartPolicy")
+                .put("Name", one.restart);
+        json.withObject("/NetworkSettings/Networks/net")
+                .put("IPAddress", one.pid != 0 ? "127.0.0.1" : "");
+        if (!one.volume.isEmpty()) {
+            json.putArray("Mounts")
+                    .addObject()
+                    .put("Name", one.volume)
+                    .put("Destination", EnginePlatform.DATA);
+        }
+        ObjectNode labels = json.putObject("Config").put("Image", one.image).putObject("Labels");
+        if (!one.composeFile.isEmpty()) {
+            labels.put("com.docker.compose.project", "p")
+                    .put("com.docker.compose.service", one.name)
+                    .put("com.docker.compose.project.config_files", one.composeFile);
+        }
         return json;
     }
 }

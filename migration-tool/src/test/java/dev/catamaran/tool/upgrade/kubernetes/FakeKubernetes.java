@@ -1,76 +1,96 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
+import com.alibaba.nacos.consistency.entity.Response;
+import dev.catamaran.tool.upgrade.container.FakeImages;
+import dev.catamaran.tool.upgrade.container.FakeVolume;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.platform.PlatformContract;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * An API server whose controllers replace a pod at once. A pod holds its data in itself or on a
- * claim.
- */
+/** An API server whose controllers replace a pod at once. Each request is a point for faults. */
 final class FakeKubernetes extends ApiClient {
-
-    static final String LAST_WRITE = " last-write";
 
     /** By RESOURCE/NAME. */
     final Map<String, ObjectNode> objects = new TreeMap<>();
 
+    /** By name; the pod of a Deployment is nacos-0 here. */
+    final Map<String, FakePod> pods = new TreeMap<>();
+
     private final ObjectNode workload;
     private final boolean isDeployment;
-    private final Map<String, String> storage = new HashMap<>();
+    private final FakeImages images;
+    private final List<String> addresses;
+    private final Map<String, FakeVolume> claims = new HashMap<>();
     private int created;
 
-    FakeKubernetes(Kubernetes target, ObjectNode workload) throws Exception {
+    FakeKubernetes(UpgradeFile file, ObjectNode workload, FakeImages images) throws Exception {
         super(
                 SSLContext.getDefault(),
                 URI.create("http://127.0.0.1"),
                 Path.of(""),
-                target,
+                file.deployment(Kubernetes.class).orElseThrow(),
                 Duration.ZERO);
+        Kind kind = new Workload(workload, "server").kind();
         this.workload = workload;
-        this.isDeployment = target.isDeployment();
+        this.isDeployment = kind == Kind.DEPLOYMENT;
+        this.images = images;
+        this.addresses = file.addresses();
         workload.withObject("/metadata").put("generation", 0);
-        objects.put(Kind.of(target).resource + "/nacos", workload);
-        for (int n = 0; n < workload.at("/spec/replicas").asInt(); n++) {
-            storage.put(storageOf(createServer("nacos-" + n)), PlatformContract.RECORDS);
+        objects.put(kind.resource + "/nacos", workload);
+        reconcile();
+    }
+
+    /** Does what the controllers of the workload and of the companion do. */
+    private void reconcile() {
+        JsonNode template = workload.at("/spec/template");
+        String strategy = Json.text(new Workload(workload, "server").strategy(), "/type");
+        for (String address : addresses) {
+            String name = Kubernetes.pod(address);
+            if (pods.containsKey(name)
+                    && !strategy.equals("OnDelete")
+                    && !pods.get(name).template.equals(template)) {
+                assertThat(strategy)
+                        .as("the strategy by which a pod is replaced")
+                        .isEqualTo("Recreate");
+                removePod(name);
+            }
+            if (!pods.containsKey(name)) {
+                ObjectNode pod =
+                        start(name, isDeployment ? "nacos-hash-" + created : name, template);
+                pod.withArray("/metadata/ownerReferences").addObject().put("name", "nacos-hash");
+            }
+        }
+        JsonNode companion = objects.get("statefulsets/nacos-companion");
+        if (companion == null) {
+            removePod("nacos-companion-0");
+        } else if (!pods.containsKey("nacos-companion-0")) {
+            start("nacos-companion-0", "nacos-companion-0", companion.at("/spec/template"));
         }
     }
 
-    private ObjectNode createServer(String name) {
-        ObjectNode pod = (ObjectNode) workload.at("/spec/template").deepCopy();
-        pod.withObject("/metadata")
-                .put("name", isDeployment ? "nacos-hash-" + created : name)
-                .putArray("ownerReferences")
-                .addObject()
-                .put("name", "nacos-hash");
-        return start(pod.put("slot", name));
-    }
-
-    private ObjectNode start(ObjectNode pod) {
-        pod.withObject("/metadata").put("uid", "uid" + ++created);
-        pod.withObject("/status")
-                .put("podIP", "127.0.0.2")
-                .putArray("conditions")
-                .addObject()
-                .put("type", "Ready")
-                .put("status", "True");
+    private ObjectNode start(String key, String name, JsonNode template) {
+        ObjectNode pod = (ObjectNode) template.deepCopy();
+        requireObjects(pod);
+        pod.withObject("/metadata").put("name", name).put("uid", "uid" + ++created);
+        pod.withObject("/spec").put("nodeName", "worker");
+        pod.withObject("/status").put("podIP", "127.0.0.1");
         for (JsonNode container : pod.at("/spec/containers")) {
             pod.withArray("/status/containerStatuses")
                     .addObject()
@@ -78,124 +98,159 @@ final class FakeKubernetes extends ApiClient {
                     .withObject("/state/running")
                     .put("startedAt", "2020-01-01T00:00:00Z");
         }
-        objects.put("pods/" + Json.name(pod), pod);
+        String choice =
+                objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object())
+                        .path("data")
+                        .path(name)
+                        .asString("none");
+        objects.put("pods/" + name, pod);
+        pods.put(key, new FakePod(pod, template.deepCopy(), dataOf(key, pod), choice, images));
         return pod;
     }
 
-    private ObjectNode server(String name) {
-        return objects.values().stream()
-                .filter(one -> Json.text(one, "/slot").equals(name))
-                .findFirst()
-                .orElseThrow();
+    /** The kubelet starts no pod that refers to a missing object. */
+    private void requireObjects(JsonNode pod) {
+        List<String> needed = new ArrayList<>();
+        pod.findValues("secretRef")
+                .forEach(one -> needed.add("secrets/" + Json.text(one, "/name")));
+        pod.findValues("configMap")
+                .forEach(one -> needed.add("configmaps/" + Json.text(one, "/name")));
+        pod.findValuesAsString("secretName").forEach(name -> needed.add("secrets/" + name));
+        pod.findValuesAsString("claimName")
+                .forEach(name -> needed.add("persistentvolumeclaims/" + name));
+        assertThat(needed).isSubsetOf(objects.keySet());
     }
 
-    private String storageOf(JsonNode pod) {
-        return Json.text(
-                pod,
-                workload.path("spec").has("volumeClaimTemplates")
-                                || WorkloadEdits.hasAddedClaim(pod)
-                        ? "/slot"
-                        : "/metadata/uid");
+    private FakeVolume dataOf(String key, JsonNode pod) {
+        ObjectNode owner = workload.deepCopy();
+        owner.withObject("/spec").set("template", pod);
+        Workload mounted = new Workload(owner, "server");
+        return mounted.mountAt(Workload.DATA)
+                .filter(mounted::isClaim)
+                .map(
+                        mount ->
+                                claims.computeIfAbsent(
+                                        Json.text(mount, "/name")
+                                                + "-"
+                                                + key
+                                                + "/"
+                                                + Json.text(mount, "/subPath"),
+                                        absent -> new FakeVolume()))
+                .orElseGet(FakeVolume::new);
     }
 
-    String data(String name) {
-        return storage.getOrDefault(storageOf(server(name)), "");
+    private void removePod(String key) {
+        Optional.ofNullable(pods.remove(key))
+                .ifPresent(pod -> objects.remove("pods/" + Json.name(pod.json)));
     }
 
-    /** As the kubelet does after process 1 has ended. */
-    void restartEmpty(String name) {
-        storage.remove(storageOf(server(name)));
-        server(name).remove("ending");
+    /** Deletes every pod, except a server's whose data the operator had never put on a claim. */
+    void recreatePods() {
+        List.copyOf(pods.keySet()).stream()
+                .filter(
+                        key ->
+                                !new Pod(pods.get(key).json).uid().equals("uid1")
+                                        || claims.containsValue(pods.get(key).data))
+                .forEach(this::removePod);
+        reconcile();
     }
 
-    String running(String name) {
-        Pod pod = new Pod(server(name));
-        if (!pod.isTransitional()) {
-            return pod.image("server").replace(PlatformContract.CATAMARAN, "");
-        }
-        return switch (Json.text(pod.json(), "/choice")) {
-            case "nacos1" -> pod.image("server");
-            case "catamaran" -> pod.image(PodTemplates.MEMBER);
-            default -> "";
-        };
+    private static String podKey(String name) {
+        return name.startsWith("nacos-hash-") ? "nacos-0" : name;
     }
 
     @Override
-    Response send(String method, String path, String type, String body) throws IOException {
-        String key = path.replaceAll(".*/namespaces/\\w+/|\\?.*", "");
-        if (!key.contains("/")) {
-            return new Response(
-                    path,
-                    200,
-                    Json.of(
-                                    Map.of(
-                                            "items",
-                                            objects.keySet().stream()
-                                                    .filter(one -> one.startsWith(key + "/"))
-                                                    .map(objects::get)
-                                                    .toList()))
-                            .toString());
-        }
-        if (type.startsWith("apply")) {
-            ObjectNode object = (ObjectNode) Json.parse(body);
-            objects.put(key, key.startsWith("pods/") ? start(object) : object);
-        }
-        ObjectNode object = objects.get(key);
-        if (object == null) {
-            return new Response(path, 404, "");
-        }
-        if (method.equals("DELETE")) {
-            remove(key);
-        } else if (type.startsWith("json-patch")) {
-            patch(object, Json.parse(body));
-        }
-        return new Response(path, 200, object.toString());
+    Response send(String method, String path, String type, String body)
+            throws IOException, InterruptedException {
+        String key = path.substring(path.indexOf("/prod/") + "/prod/".length()).split("\\?", 2)[0];
+        return images.run()
+                .faults()
+                .call(
+                        method + " " + key,
+                        () -> {
+                            probe();
+                            Optional<?> answer =
+                                    method.equals("GET")
+                                            ? read(key)
+                                            : change(key, type, body, path.contains("dryRun"));
+                            return new Response(
+                                    path,
+                                    answer.isPresent() ? 200 : 404,
+                                    answer.map(Object::toString).orElse(""));
+                        });
     }
 
-    private void remove(String key) {
-        JsonNode removed = objects.remove(key);
-        if (removed.has("slot")) {
-            createServer(Json.text(removed, "/slot"));
+    private void probe() {
+        for (String address : addresses) {
+            pods.get(Kubernetes.pod(address))
+                    .json
+                    .withObjectProperty("status")
+                    .putArray("conditions")
+                    .addObject()
+                    .put("type", "Ready")
+                    .put("status", images.run().processes().answers(address) ? "True" : "False");
         }
     }
 
-    private void patch(ObjectNode object, JsonNode operations) {
-        JsonNode before = workload.at("/spec/template").deepCopy();
-        for (JsonNode operation : operations) {
-            String at = Json.text(operation, "/path");
-            object.withObject(at.replaceFirst("/[^/]*$", ""))
-                    .set(at.replaceAll(".*/", ""), operation.path("value"));
+    private Optional<?> read(String key) {
+        if (key.contains("/")) {
+            return key.endsWith("/log") ? Optional.of("") : Optional.ofNullable(objects.get(key));
         }
-        if (isDeployment && !before.equals(workload.at("/spec/template"))) {
-            assertThat(Json.text(workload, "/spec/strategy/type")).isEqualTo("Recreate");
-            remove("pods/" + Json.name(server("nacos-0")));
+        ObjectNode list = Json.object();
+        list.putArray("items")
+                .addAll(
+                        objects.keySet().stream()
+                                .filter(one -> one.startsWith(key + "/"))
+                                .map(objects::get)
+                                .toList());
+        return Optional.of(list);
+    }
+
+    private Optional<JsonNode> change(String key, String type, String body, boolean dryRun)
+            throws IOException {
+        boolean applies = type.startsWith("apply");
+        ObjectNode object = applies ? (ObjectNode) Json.parse(body) : objects.get(key);
+        if (object == null || dryRun) {
+            return Optional.ofNullable(object);
+        }
+        if (type.startsWith("json-patch")) {
+            Json.parse(body).forEach(operation -> patch(object, operation));
+        } else if (applies && key.startsWith("pods/")) {
+            start(Json.name(object), Json.name(object), object);
+        } else if (applies) {
+            objects.put(key, object);
+        } else if (!key.startsWith("pods/")) {
+            objects.remove(key);
+        } else if (Json.text(Json.parse(body), "/preconditions/uid")
+                .equals(new Pod(object).uid())) {
+            removePod(podKey(Json.name(object)));
+        }
+        reconcile();
+        return Optional.of(object);
+    }
+
+    private static void patch(ObjectNode object, JsonNode operation) {
+        String path = Json.text(operation, "/path");
+        String parent = path.substring(0, path.lastIndexOf('/'));
+        String field = path.substring(parent.length() + 1);
+        if (field.equals("-")) {
+            object.withArray(parent).add(operation.path("value"));
+        } else if (Json.text(operation, "/op").equals("remove")) {
+            object.withObject(parent).remove(field);
+        } else {
+            object.withObject(parent).set(field, operation.path("value"));
         }
     }
 
     @Override
     void exec(String name, String container, String script, Optional<Path> input, OutputStream out)
-            throws IOException {
-        ObjectNode pod = server(name);
-        assertThat(new Pod(pod).image(container)).as("the container %s", container).isNotEmpty();
-        Matcher choice = Pattern.compile("echo (\\w+) \\w+ >next").matcher(script);
-        if (script.contains("'TERM'") && isDeployment) {
-            // it acknowledges a write while it shuts down, and its container ends soon
-            storage.merge(storageOf(pod), LAST_WRITE, String::concat);
-            pod.put("ending", true);
-        } else if (pod.has("ending")) {
-            throw new IOException("exit code 137");
-        }
-        if (script.contains("echo lost") && data(name).isEmpty()) {
-            out.write('y');
-        } else if (choice.find()) {
-            pod.put("choice", choice.group(1));
-        } else if (script.contains("tar -c")) {
-            out.write(data(name).getBytes(UTF_8));
-        } else if (script.contains("tar -x")) {
-            storage.put(storageOf(pod), Files.readString(input.orElseThrow()));
-        } else if (script.contains("catamaran 'upgrade'")) {
-            assertThat(running(name)).as("the server whose data is changed").isEmpty();
-            storage.merge(storageOf(pod), script, String::concat);
-        }
+            throws IOException, InterruptedException {
+        String given = input.isPresent() ? Files.readString(input.get()) : "";
+        out.write(
+                images.run()
+                        .faults()
+                        .call(
+                                "exec " + name,
+                                () -> pods.get(podKey(name)).exec(container, script, given)));
     }
 }

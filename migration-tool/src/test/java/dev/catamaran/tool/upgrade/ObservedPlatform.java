@@ -1,0 +1,101 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.migrate.Access;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Passes the driver's calls to a real platform, and tells the simulation of commands and fences.
+ */
+record ObservedPlatform(
+        Platform real, SimulatedCluster cluster, SimulatedProcesses processes, Faults faults)
+        implements Platform {
+
+    @Override
+    public void run(CommandName name, String address)
+            throws StepFailedException, InterruptedException {
+        run(name, address, Step.of(Step.Kind.PREFLIGHT));
+    }
+
+    @Override
+    public void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        cluster.commands.add(name.key() + " " + address);
+        // a set-up may take another port in each run
+        faults.beginCommand(name.key() + " " + address.substring(0, address.lastIndexOf(':')));
+        try {
+            processes.write();
+            real.run(name, address, step);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            faults.endCommand();
+            faults.requireAlive();
+        }
+        if (name == CommandName.BACKUP_RUNNING || name == CommandName.BACKUP_HOME) {
+            cluster.machine(address).backedUp = true;
+        }
+        cluster.advance(1_000);
+    }
+
+    @Override
+    public Optional<String> logIfEnded(CommandName start, String address)
+            throws InterruptedException {
+        return real.logIfEnded(start, address);
+    }
+
+    @Override
+    public PlatformInspector inspector() {
+        return (PlatformInspector)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {PlatformInspector.class},
+                        (proxy, method, arguments) -> {
+                            try {
+                                return switch (method.getName()) {
+                                    // the simulated cluster has one thread
+                                    case "hasSeparateMachines" -> false;
+                                    case "traffic" -> observe(real.inspector().traffic());
+                                    default -> method.invoke(real.inspector(), arguments);
+                                };
+                            } catch (InvocationTargetException e) {
+                                faults.requireAlive();
+                                throw e.getCause();
+                            }
+                        });
+    }
+
+    private TrafficControl observe(TrafficControl traffic) {
+        return traffic.equals(TrafficControl.NONE)
+                ? traffic
+                : new ObservedTraffic(traffic, cluster.restarts);
+    }
+
+    private record ObservedTraffic(TrafficControl real, SimulatedRestarts restarts)
+            implements TrafficControl {
+        @Override
+        public boolean restrict(String address, Access access)
+                throws IOException, InterruptedException {
+            boolean inForce = real.restrict(address, access);
+            restarts.setAccess(address, inForce ? access : Access.EVERYONE);
+            return inForce;
+        }
+
+        @Override
+        public boolean sendLater(String address, String request)
+                throws IOException, InterruptedException {
+            return real.sendLater(address, request) && restarts.sendLater(address, request);
+        }
+
+        @Override
+        public List<String> describe() throws InterruptedException {
+            return real.describe();
+        }
+    }
+}

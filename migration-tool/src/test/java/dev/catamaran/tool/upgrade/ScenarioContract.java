@@ -1,0 +1,196 @@
+package dev.catamaran.tool.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.upgrade.Faults.Point;
+import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.ScenarioRun.Recovery;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * Runs the scenarios of one set-up: each without a fault, and then with one fault per run. The
+ * properties are described in docs/testing.md.
+ */
+@Tag("slow")
+@ResourceLock("HostNames")
+public abstract class ScenarioContract {
+
+    private record Fault(Point point, Recovery recovery) {
+        @Override
+        public String toString() {
+            return point + ", " + recovery;
+        }
+    }
+
+    @TempDir Path folders;
+
+    /** The value in the table's column {@code setup}. */
+    protected abstract String name();
+
+    protected abstract Setup create(ScenarioRun run) throws Exception;
+
+    /** How many faults a scenario gets without {@code -Pfull}. */
+    protected abstract int sampleSize(Scenario scenario);
+
+    private List<Scenario> rows() throws IOException {
+        return Scenario.all().stream().filter(row -> row.setup().equals(name())).toList();
+    }
+
+    private static boolean isSelected(String property, Object candidate) {
+        return Pattern.compile(System.getProperty("scenario." + property, ""))
+                .matcher(candidate.toString())
+                .find();
+    }
+
+    @TestFactory
+    protected Stream<DynamicTest> scenarios() throws IOException {
+        return rows().stream()
+                .filter(row -> isSelected("row", row))
+                .map(row -> DynamicTest.dynamicTest(row.toString(), () -> survivesFaults(row)));
+    }
+
+    private void survivesFaults(Scenario row) throws Exception {
+        Set<Point> points = play(row, Optional.empty(), platform -> platform).points;
+        assertThat(points).isNotEmpty();
+        List<Fault> faults = sample(row, points);
+        List<AssertionError> failures = new ArrayList<>();
+        for (Fault fault : faults) {
+            try {
+                assertThat(play(row, Optional.of(fault), platform -> platform).hasStruck())
+                        .as("%s was reached", fault)
+                        .isTrue();
+            } catch (AssertionError failure) {
+                System.err.println(failure.getMessage().lines().findFirst().orElse(""));
+                failures.add(failure);
+            }
+        }
+        System.out.printf(
+                "%s: %d points, %d runs with a fault, %d failed%n",
+                row, points.size(), faults.size(), failures.size());
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+
+    private List<Fault> sample(Scenario row, Set<Point> points) {
+        List<Recovery> recoveries =
+                row.direction() == Direction.FORWARD || row.direction() == Direction.UNDO
+                        ? List.of(Recovery.values())
+                        : List.of(Recovery.RESUME);
+        List<Fault> faults =
+                points.stream()
+                        .sorted(Comparator.comparing(Point::toString))
+                        .flatMap(
+                                point ->
+                                        recoveries.stream()
+                                                .map(recovery -> new Fault(point, recovery)))
+                        .filter(fault -> isSelected("fault", fault))
+                        .collect(Collectors.toCollection(ArrayList::new));
+        if (Boolean.getBoolean("catamaran.full")) {
+            return faults;
+        }
+        Collections.shuffle(
+                faults, new Random(Long.getLong("scenario.seed", 0) + row.toString().hashCode()));
+        // the kinds take turns, since kills around reads would crowd out the others
+        Map<Faults.Kind, Integer> counts = new HashMap<>();
+        Map<Fault, Integer> turns = new HashMap<>();
+        faults.forEach(
+                fault -> turns.put(fault, counts.merge(fault.point().kind(), 1, Integer::sum)));
+        return faults.stream()
+                .sorted(Comparator.comparing(turns::get))
+                .limit(Integer.getInteger("scenario.sample", sampleSize(row)))
+                .toList();
+    }
+
+    private Faults play(Scenario row, Optional<Fault> fault, UnaryOperator<Platform> bug)
+            throws Exception {
+        ScenarioRun run =
+                new ScenarioRun(
+                        row, Files.createTempDirectory(folders, "run"), fault.map(Fault::point));
+        run.plantedBug = bug;
+        try {
+            run.play(create(run), fault.map(Fault::recovery).orElse(Recovery.RESUME));
+            return run.faults();
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(
+                    "%s, %s: %s\n%s"
+                            .formatted(
+                                    row,
+                                    fault.map(Fault::toString).orElse("no fault"),
+                                    e.toString().replaceAll("\\s+", " "),
+                                    run.output()),
+                    e);
+        } finally {
+            HostNames.askFirst(host -> Optional.empty());
+            HomeCopy.remove(run.folder());
+        }
+    }
+
+    @Test
+    protected void catchesAStartBeforeItsDataIsPrepared() throws IOException {
+        Scenario shortest =
+                rows().stream()
+                        .filter(row -> row.direction() == Direction.FORWARD)
+                        .min(Comparator.comparing(Scenario::nodes))
+                        .orElseThrow();
+
+        assertThatThrownBy(() -> play(shortest, Optional.empty(), StartsTooEarly::new))
+                .isInstanceOf(AssertionError.class)
+                .cause()
+                .hasMessageFindingMatch("(start|prepare)-(new|nacos2)");
+    }
+
+    /** A planted bug: the target starts first, and its data is prepared afterwards. */
+    private record StartsTooEarly(Platform real) implements Platform {
+        @Override
+        public void run(CommandName name, String address)
+                throws StepFailedException, InterruptedException {
+            real.run(name, address);
+        }
+
+        @Override
+        public void run(CommandName name, String address, Step step)
+                throws StepFailedException, InterruptedException {
+            if (name == CommandName.PREPARE_NEW || name == CommandName.PREPARE_NACOS2) {
+                real.run(
+                        step.isStaged() ? CommandName.START_NACOS2 : CommandName.START_NEW,
+                        address,
+                        step);
+            }
+            if (name != CommandName.START_NEW && name != CommandName.START_NACOS2) {
+                real.run(name, address, step);
+            }
+        }
+
+        @Override
+        public PlatformInspector inspector() {
+            return real.inspector();
+        }
+    }
+}

@@ -1,0 +1,290 @@
+package dev.catamaran.tool.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.companion.SettingsReport;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.Driver.Outcome;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.TrialClient;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * An operator who takes one scenario to its end with a real platform, despite at most one fault.
+ */
+public final class ScenarioRun {
+
+    /** What the operator does after the fault. */
+    enum Recovery {
+        RESUME,
+        ROLL_BACK
+    }
+
+    /**
+     * One command of the operator.
+     *
+     * @param hanging the release whose servers never answer
+     * @param release what every node runs afterwards; empty if the stage only leads to the next
+     */
+    private record Stage(Outcome outcome, String hanging, String release, boolean withFaults) {}
+
+    UnaryOperator<Platform> plantedBug = platform -> platform;
+
+    private final Scenario scenario;
+    private final Path folder;
+    private final Faults faults;
+    private Setup setup;
+    private UpgradeFile file;
+    private SimulatedCluster cluster;
+    private Simulation operator;
+    private SimulatedProcesses processes;
+
+    ScenarioRun(Scenario scenario, Path folder, Optional<Faults.Point> point) {
+        this.scenario = scenario;
+        this.folder = folder;
+        this.faults = new Faults(point, this::follow);
+    }
+
+    public Scenario scenario() {
+        return scenario;
+    }
+
+    /** The folder of upgrade.yaml, which only this run uses. */
+    public Path folder() {
+        return folder;
+    }
+
+    public Faults faults() {
+        return faults;
+    }
+
+    /** Available once the set-up is installed. */
+    public SimulatedProcesses processes() {
+        return processes;
+    }
+
+    /** The virtual time. */
+    public long nowMs() {
+        return cluster == null ? 0 : cluster.nowMs();
+    }
+
+    private void follow() {
+        try {
+            if (processes != null) {
+                processes.follow();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Stage upgrade(boolean withFaults) {
+        return new Stage(Outcome.UPGRADED, "", scenario.to(), withFaults);
+    }
+
+    private Stage rollback() {
+        return new Stage(Outcome.ROLLED_BACK, "", scenario.from(), true);
+    }
+
+    private List<Stage> stages() {
+        return switch (scenario.direction()) {
+            case FORWARD -> List.of(upgrade(true));
+            case RESTART -> List.of(new Stage(Outcome.RESTARTED, "", scenario.from(), true));
+            case ROLLBACK ->
+                    List.of(
+                            new Stage(
+                                    scenario.way() == Way.SINGLE
+                                            ? Outcome.UPGRADED
+                                            : Outcome.PAUSED,
+                                    "",
+                                    "",
+                                    false),
+                            rollback());
+            case UNDO ->
+                    scenario.way() == Way.STAGED
+                            ? List.of(
+                                    new Stage(Outcome.UNDONE, Setup.MEMBER, scenario.from(), true),
+                                    new Stage(Outcome.UNDONE, scenario.to(), Setup.MEMBER, true),
+                                    upgrade(false))
+                            : List.of(
+                                    new Stage(Outcome.UNDONE, scenario.to(), scenario.from(), true),
+                                    upgrade(false));
+        };
+    }
+
+    void play(Setup given, Recovery recovery) throws Exception {
+        setup = given;
+        try {
+            install();
+            for (Stage stage : stages()) {
+                boolean struckEarlier = faults.hasStruck();
+                Optional<Driver.Result> result = run(stage);
+                if (!struckEarlier && faults.hasStruck() && !hasFinished(result)) {
+                    if (recovery == Recovery.ROLL_BACK && rollsBack()) {
+                        return;
+                    }
+                    result = resume(stage);
+                }
+                verify(stage, result.orElseThrow());
+            }
+        } finally {
+            setup.close();
+        }
+    }
+
+    private static boolean hasFinished(Optional<Driver.Result> result) {
+        return result.map(Driver.Result::outcome)
+                .filter(Set.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.RESTARTED)::contains)
+                .isPresent();
+    }
+
+    private Optional<Driver.Result> resume(Stage stage) throws IOException {
+        if (operator.isUndoing()) {
+            Driver.Result undone = run(stage).orElseThrow();
+            assertThat(undone.outcome()).as(undone.message()).isIn(Outcome.UNDONE, Outcome.FAILED);
+        }
+        return run(stage);
+    }
+
+    /** Returns false if no server has been replaced yet, or if the way back has ended. */
+    private boolean rollsBack() throws Exception {
+        Driver.Result result = run(rollback()).orElseThrow();
+        if (result.outcome() == Outcome.REFUSED) {
+            assertThat(result.message())
+                    .containsAnyOf(
+                            "is FINALIZED",
+                            "runs Nacos 1.x already",
+                            "has not been replaced",
+                            "no server can go back",
+                            "a switch is under way");
+            cluster.mayStopAll = false;
+            return false;
+        }
+        verify(rollback(), result);
+        return true;
+    }
+
+    private void install() throws Exception {
+        file = UpgradeFileReader.parse("upgrade.yaml", setup.install());
+        cluster = new SimulatedCluster(scenario.toString().hashCode(), file.addresses());
+        file.companion().ifPresent(companion -> cluster.companion = companion.address());
+        cluster.hasHooks = false;
+        cluster.restarts.hasFilter = false;
+        cluster.hook = what -> faults.requireAlive();
+        cluster.machines.forEach(machine -> machine.version = scenario.from());
+        if (scenario.way() != Way.STAGED) {
+            cluster.swaps.begin(scenario.from());
+        }
+        operator = new Simulation(cluster, "anna");
+        operator.file = Optional.of(file);
+        processes = new SimulatedProcesses(cluster, setup, scenario);
+        processes.adopt();
+        processes.write();
+    }
+
+    /** Runs a new process of the driver. Returns nothing if it is killed. */
+    private Optional<Driver.Result> run(Stage stage) throws IOException {
+        faults.beginRun(stage.withFaults() && !faults.hasStruck());
+        processes.hanging = stage.hanging();
+        operator.until =
+                Optional.of(scenario.way() == Way.STAGED ? "jraft" : "roll-2")
+                        .filter(step -> stage.outcome() == Outcome.PAUSED);
+        Path job = Files.createDirectories(folder.resolve("job-" + operator.nextJob()));
+        operator.carriedFile = Optional.of(CommandProcess.carriedFile(job));
+        try {
+            Platform real =
+                    setup.open(
+                            new PlatformContext(
+                                    file,
+                                    folder,
+                                    job,
+                                    setup.programs(),
+                                    new PassingTrial(),
+                                    cluster,
+                                    operator.output::add));
+            operator.platform =
+                    new ObservedPlatform(plantedBug.apply(real), cluster, processes, faults);
+            return Optional.of(
+                    switch (stage.outcome()) {
+                        case ROLLED_BACK -> operator.rollback();
+                        case RESTARTED -> operator.restart();
+                        default -> operator.upgrade();
+                    });
+        } catch (Simulation.Killed killed) {
+            operator.output.add("KILLED at " + killed.getMessage());
+            return Optional.empty();
+        } finally {
+            cluster.endWatcher();
+            faults.beginRun(false);
+        }
+    }
+
+    private void verify(Stage stage, Driver.Result result) throws Exception {
+        assertThat(cluster.violations).as("violations").isEmpty();
+        assertThat(result.outcome()).as(result.message()).isEqualTo(stage.outcome());
+        if (stage.release().isEmpty()) {
+            return;
+        }
+        assertServes(stage.release(), "at the end");
+        operator.assertClientsAreServed("at the end");
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            assertThat(machine.checks).as("expiry checks").isTrue();
+            assertThat(machine.records).isEqualTo(cluster.acknowledged);
+        }
+        processes.write();
+        if (stage.outcome() != Outcome.UNDONE) {
+            assertThat(cluster.canaries).isEmpty();
+            setup.assertHandedBack();
+        }
+        setup.reboot();
+        assertServes(stage.release(), "after a reboot");
+        processes.adopt();
+        processes.follow();
+        assertThat(cluster.companionRuns && stage.outcome() != Outcome.UNDONE)
+                .as("a companion is left")
+                .isFalse();
+        assertThat(cluster.violations).as("violations after a reboot").isEmpty();
+    }
+
+    private void assertServes(String release, String when) throws IOException {
+        for (String address : file.addresses()) {
+            assertThat(setup.server(address).map(Setup.Server::release))
+                    .as("%s %s", address, when)
+                    .contains(release);
+            assertThat(setup.isOpen(address)).as("%s is open %s", address, when).isTrue();
+        }
+    }
+
+    /** The last lines that the driver has printed. */
+    String output() {
+        List<String> lines = operator == null ? List.of() : operator.output;
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
+    }
+
+    private static final class PassingTrial extends TrialClient {
+        PassingTrial() {
+            super(new Credentials("admin", "password"), true);
+        }
+
+        @Override
+        public boolean isReady(ServerAddress trial) {
+            return true;
+        }
+
+        @Override
+        public void exercise(ServerAddress trial, Member node, SettingsReport settings) {}
+    }
+}

@@ -1,0 +1,229 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.upgrade.Setup.Data;
+import dev.catamaran.tool.upgrade.Setup.Server;
+import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Makes a {@link SimulatedCluster} follow the processes of a {@link Setup}. Servers and data
+ * changes append lines to a file in their data folder, by which the next server's data is judged.
+ */
+public final class SimulatedProcesses {
+
+    public static final String RECORDS = "naming/records";
+
+    /** Only a single server writes this file. */
+    public static final String DERBY = "derby-data/configs";
+
+    private record Write(String address, String release, String line) {}
+
+    /** Servers of this release never open their port. */
+    String hanging = "";
+
+    private final SimulatedCluster cluster;
+    private final Setup setup;
+    private final Scenario scenario;
+    private final Map<String, Server> running = new HashMap<>();
+    private final List<Write> writes = new ArrayList<>();
+
+    /** The records of a data folder whose last write is this line. */
+    private final Map<String, RegistryTable> stored = new HashMap<>();
+
+    SimulatedProcesses(SimulatedCluster cluster, Setup setup, Scenario scenario) {
+        this.cluster = cluster;
+        this.setup = setup;
+        this.scenario = scenario;
+    }
+
+    /** Accepts the present processes without a restart in the cluster. */
+    void adopt() throws IOException {
+        for (Machine machine : cluster.machines) {
+            Server server = setup.server(machine.address).orElseThrow();
+            running.put(machine.address, server);
+            requireLastWrite(machine, server, write -> write.release().equals(server.release()));
+        }
+    }
+
+    /** Stops and starts the simulated servers whose processes have changed. */
+    public void follow() throws IOException {
+        for (Machine machine : cluster.machines) {
+            Optional<Server> now = setup.server(machine.address);
+            Optional<Server> before = Optional.ofNullable(running.get(machine.address));
+            if (!now.map(Server::process).equals(before.map(Server::process))) {
+                if (before.isPresent()) {
+                    lastWrite(machine, write -> write.release().equals(before.get().release()))
+                            .ifPresent(line -> stored.put(line, machine.records));
+                    running.remove(machine.address);
+                    cluster.stop(machine);
+                }
+                if (now.isPresent()) {
+                    start(machine, now.get());
+                }
+            }
+        }
+        if (scenario.way() == Way.STAGED
+                && setup.server(cluster.companion).isPresent() != cluster.companionRuns) {
+            cluster.setCompanion(!cluster.companionRuns);
+        }
+    }
+
+    /** Has every server that answers write to its data, which makes each earlier copy stale. */
+    void write() throws IOException {
+        for (Machine machine : cluster.machines) {
+            if (cluster.answers(machine)) {
+                Server server = running.get(machine.address);
+                String line = "write " + writes.size() + " by " + server.release();
+                writes.add(new Write(machine.address, server.release(), line));
+                stored.put(line, machine.records);
+                append(server.data(), line);
+                if (scenario.way() == Way.SINGLE) {
+                    server.data().write(DERBY, line);
+                }
+            }
+        }
+    }
+
+    private static void append(Data data, String line) throws IOException {
+        data.write(RECORDS, data.read(RECORDS) + line + "\n");
+    }
+
+    private Optional<String> lastWrite(Machine machine, Predicate<Write> counts) {
+        return writes.stream()
+                .filter(write -> write.address().equals(machine.address))
+                .filter(counts)
+                .map(Write::line)
+                .reduce((earlier, later) -> later);
+    }
+
+    private void requireLastWrite(Machine machine, Server server, Predicate<Write> counts)
+            throws IOException {
+        String text = server.data().read(RECORDS);
+        lastWrite(machine, counts)
+                .ifPresent(
+                        line ->
+                                cluster.forbid(
+                                        !text.contains(line + "\n"),
+                                        "%s runs at %s on data without %s"
+                                                .formatted(
+                                                        server.release(), machine.address, line)));
+    }
+
+    private void start(Machine machine, Server server) throws IOException {
+        List<String> lines = server.data().read(RECORDS).lines().toList();
+        machine.records =
+                lines.stream()
+                        .filter(stored::containsKey)
+                        .map(stored::get)
+                        .reduce(RegistryTable.EMPTY, (earlier, later) -> later);
+        running.put(machine.address, server);
+        if (scenario.way() == Way.STAGED) {
+            startStaged(machine, server, lines);
+        } else {
+            startSwapped(machine, server, lines);
+        }
+        append(server.data(), "opened by " + server.release());
+    }
+
+    private void startStaged(Machine machine, Server server, List<String> lines)
+            throws IOException {
+        Software software =
+                server.release().equals(Setup.MEMBER)
+                        ? Software.CATAMARAN
+                        : SimulatedSwaps.software(server.release());
+        // a member that returns gets the writes of Nacos 2.x from its peers
+        requireLastWrite(
+                machine,
+                server,
+                write ->
+                        software == Software.NACOS_1
+                                ? write.release().equals(scenario.from())
+                                : !write.release().equals(scenario.to()));
+        int member = lines.lastIndexOf("opened by " + Setup.MEMBER);
+        machine.handedOver =
+                software == Software.NACOS_2 && lines.lastIndexOf("rebuild-logs") > member;
+        machine.hasMemberState &=
+                software != Software.NACOS_1 || member > lines.lastIndexOf("for-nacos1");
+        machine.hangsAtStart = server.release().equals(hanging);
+        cluster.start(machine, software);
+        if (software != Software.CATAMARAN) {
+            machine.version = server.release();
+        }
+    }
+
+    private void startSwapped(Machine machine, Server server, List<String> lines)
+            throws IOException {
+        requireLastWrite(machine, server, write -> write.release().equals(scenario.from()));
+        if (!server.release().equals(scenario.from())) {
+            cluster.forbid(!lines.contains("set-aside"), "a later release started without a copy");
+            requireLastWrite(machine, server, write -> true);
+        } else if (!scenario.from().equals(scenario.to())) {
+            cluster.forbid(
+                    lines.contains("set-aside") || lines.contains("opened by " + scenario.to()),
+                    "an earlier release started on the files of a later one");
+        }
+        if (scenario.way() == Way.SINGLE) {
+            cluster.forbid(
+                    !lastWrite(machine, write -> true)
+                            .orElseThrow()
+                            .equals(server.data().read(DERBY)),
+                    server.release() + " started on a stale Derby database");
+            cluster.acknowledged = machine.records;
+        }
+        cluster.swaps.hangingRelease = hanging;
+        cluster.swaps.start(machine, server.release());
+    }
+
+    /**
+     * Records an action of {@code catamaran upgrade home} in the folder that it has produced. The
+     * set-up itself copies and moves the files.
+     *
+     * @param input for {@code unpack}, what {@code pack} has returned
+     */
+    public String changeData(String action, Data data, String input) throws IOException {
+        follow();
+        cluster.forbid(
+                running.values().stream().anyMatch(server -> server.data().equals(data)),
+                action + " used the data of a running server");
+        if (action.equals("pack")) {
+            return data.read(RECORDS)
+                    .lines()
+                    .filter(stored::containsKey)
+                    .reduce("", (earlier, later) -> later);
+        }
+        cluster.forbid(
+                action.equals("unpack") && !stored.containsKey(input), "unpack got no records");
+        append(data, action.equals("unpack") ? input : action);
+        return "";
+    }
+
+    /** Records that {@code catamaran schema apply} has run. */
+    public void schemaApplied() {
+        cluster.schemaApplied = true;
+    }
+
+    public Phase phase() {
+        return cluster.phase;
+    }
+
+    /** Whether the server of a node has opened its port. */
+    public boolean answers(String address) {
+        return cluster.answers(cluster.machine(address));
+    }
+
+    /** What {@code catamaran} reads from the servers' database. */
+    public Set<String> databaseDigests() {
+        return cluster.databaseDigests();
+    }
+}

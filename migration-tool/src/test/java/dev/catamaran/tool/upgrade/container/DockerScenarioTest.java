@@ -1,0 +1,24 @@
+package dev.catamaran.tool.upgrade.container;
+
+import dev.catamaran.tool.upgrade.Scenario;
+import dev.catamaran.tool.upgrade.ScenarioContract;
+import dev.catamaran.tool.upgrade.ScenarioRun;
+import dev.catamaran.tool.upgrade.Setup;
+
+class DockerScenarioTest extends ScenarioContract {
+
+    @Override
+    protected String name() {
+        return "docker";
+    }
+
+    @Override
+    protected Setup create(ScenarioRun run) throws Exception {
+        return new EngineSetup(run);
+    }
+
+    @Override
+    protected int sampleSize(Scenario scenario) {
+        return 6;
+    }
+}

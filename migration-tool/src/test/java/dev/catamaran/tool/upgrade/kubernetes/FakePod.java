@@ -1,0 +1,112 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.container.FakeImages;
+import dev.catamaran.tool.upgrade.container.FakeVolume;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The containers of one pod of a {@link FakeKubernetes}. */
+final class FakePod {
+
+    private static final Pattern CHOICE = Pattern.compile("echo (\\w+) \\w+ >next");
+
+    final ObjectNode json;
+    final JsonNode template;
+    final FakeVolume data;
+    boolean peerFinderPaused;
+
+    /**
+     * What {@code supervise.sh} reads: the driver's file, or else the ConfigMap as it was at first.
+     */
+    private String choice;
+
+    private final FakeImages images;
+    private boolean terminated;
+    private boolean backedUp;
+    private int starts;
+
+    FakePod(ObjectNode json, JsonNode template, FakeVolume data, String choice, FakeImages images) {
+        this.json = json;
+        this.template = template;
+        this.data = data;
+        this.choice = choice;
+        this.images = images;
+    }
+
+    Optional<Setup.Server> server() {
+        return json.at("/spec/containers")
+                .valueStream()
+                .filter(
+                        one ->
+                                one.has("command")
+                                        ? one.path("command").path(4).asString("").equals(choice)
+                                        : Json.text(one, "/image").startsWith("nacos:"))
+                .filter(one -> !terminated)
+                .findFirst()
+                .map(
+                        one ->
+                                new Setup.Server(
+                                        new Pod(json).uid() + "/" + starts,
+                                        FakeImages.release(Json.text(one, "/image")),
+                                        data));
+    }
+
+    byte[] exec(String container, String script, String input) throws IOException {
+        String image = new Pod(json).image(container);
+        if (image.isEmpty()) {
+            throw new IOException("the pod has no container " + container);
+        }
+        terminated |= script.contains("'java' 'TERM'");
+        backedUp |= script.contains("touch " + Workload.DATA + "/.catamaran-backed-up");
+        Matcher chosen = CHOICE.matcher(script);
+        String out = "";
+        if (chosen.find()) {
+            starts += chosen.group(1).equals(choice) ? 0 : 1;
+            choice = chosen.group(1);
+        } else if (script.contains("cat /run/catamaran/choice")) {
+            out = choice;
+        } else if (script.contains("'peer-finder'")) {
+            peerFinderPaused = script.contains("'STOP'");
+        } else if (script.contains("echo lost")) {
+            out = backedUp ? "" : "lost";
+        } else if (script.equals("bash -s")) {
+            // the answer of timer.sh
+            out = "running";
+        } else if (script.equals(Workload.PRINT_VARIABLES)) {
+            out =
+                    Json.named(json.at("/spec/containers"), container)
+                            .path("env")
+                            .valueStream()
+                            .map(one -> Json.text(one, "/name") + "=" + Json.text(one, "/value"))
+                            .collect(Collectors.joining("\0"));
+        } else if (script.contains("tar -x")) {
+            if (script.contains("replaced-")) {
+                data.clear();
+            }
+            images.requireSpace();
+            data.unpack(input);
+        } else if (script.contains("catamaran 'upgrade'")) {
+            assertThat(image).isEqualTo(FakeImages.CATAMARAN);
+            out =
+                    images.home(
+                            List.of(script.split("'", -1)).stream()
+                                    .filter(word -> !word.isBlank())
+                                    .toList(),
+                            data,
+                            input);
+        } else {
+            return images.read(image, data, script);
+        }
+        return out.getBytes(UTF_8);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.ScenarioRun;
+import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.container.FakeImages;
+import dev.catamaran.tool.upgrade.container.FakePrograms;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.platform.CommandTranslator;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A cluster is a chart's StatefulSet, and a single server is a Deployment without a claim. */
+final class KubernetesSetup implements Setup {
+
+    private final ScenarioRun run;
+    private final FakeImages images;
+    private FakeKubernetes api;
+
+    KubernetesSetup(ScenarioRun run) {
+        this.run = run;
+        this.images = new FakeImages(run, 8848);
+    }
+
+    @Override
+    public String install() throws Exception {
+        boolean single = run.scenario().way() == Way.SINGLE;
+        ObjectNode workload = single ? Fixtures.deployment() : Fixtures.chart();
+        PodTemplates.setVariable(
+                Fixtures.server(workload).put("image", "nacos:" + run.scenario().from()),
+                "MODE",
+                single ? "standalone" : "cluster");
+        String text =
+                images.upgradeFile(
+                        "kubernetes",
+                        "namespace: prod, %s: nacos, container: server, "
+                                .formatted(single ? "deployment" : "statefulset"),
+                        "nacos-#.peers:8848");
+        api = new FakeKubernetes(UpgradeFileReader.parse("upgrade.yaml", text), workload, images);
+        for (String name : List.of("peers", "clients")) {
+            api.objects.put(
+                    "services/" + name,
+                    Kind.SERVICE
+                            .named(name)
+                            .set(
+                                    "spec",
+                                    Fixtures.yaml(
+                                            "{selector: {app: nacos}, ports: [{port: 8848}]}")));
+        }
+        return text;
+    }
+
+    @Override
+    public ProgramRunner programs() {
+        return new FakePrograms(
+                run.faults(), (command, input) -> images.schema(command).getBytes(UTF_8));
+    }
+
+    @Override
+    public Platform open(PlatformContext context) {
+        ServerControl control = new KubernetesPlatform(context, new Workspace(run.folder()), api);
+        HostNames.askFirst(host -> Optional.of(InetAddress.getLoopbackAddress()));
+        return new CommandTranslator(context, control);
+    }
+
+    @Override
+    public Optional<Server> server(String address) {
+        String name =
+                address.startsWith("nacos-companion")
+                        ? "nacos-companion-0"
+                        : Kubernetes.pod(address);
+        return Optional.ofNullable(api.pods.get(name)).flatMap(FakePod::server);
+    }
+
+    @Override
+    public boolean isOpen(String address) {
+        JsonNode service = api.objects.get("services/clients");
+        boolean needsGrpcPort =
+                !server(address).orElseThrow().release().equals(run.scenario().from());
+        return api.pods
+                        .get(Kubernetes.pod(address))
+                        .json
+                        .at("/metadata/labels")
+                        .properties()
+                        .containsAll(service.at("/spec/selector").properties())
+                && (!needsGrpcPort || service.findValuesAsString("port").contains("9848"));
+    }
+
+    @Override
+    public void reboot() {
+        api.recreatePods();
+    }
+
+    @Override
+    public void assertHandedBack() {
+        assertThat(api.objects.keySet())
+                .noneMatch(key -> key.matches(".*(companion|trial|probe|budgets).*"));
+        assertThat(api.pods.values())
+                .as("pods with a paused peer-finder")
+                .noneMatch(pod -> pod.peerFinderPaused);
+    }
+}
