@@ -1,129 +1,109 @@
 package dev.catamaran.tool.derby;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.alibaba.nacos.consistency.entity.WriteRequest;
 import dev.catamaran.registry.decode.DecodeException;
 import dev.catamaran.registry.v2.LogEntries;
+import dev.catamaran.registry.v2.SnapshotArchive;
+import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.jraftdisk.LogEntry;
+import dev.catamaran.tool.jraftdisk.StoreReader;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.Set;
 
 /**
- * The last publish or delete of each config in the raft log of a cluster on embedded storage. Such
- * a server empties Derby at each start and refills it from that log once there is a leader, so its
- * Derby can lack acknowledged writes that the log holds.
+ * Replays the raft log of a cluster on embedded storage. Such a server empties Derby at each start,
+ * restores its snapshot, and applies its log only once there is a leader. So the Derby of a stopped
+ * home can lack acknowledged writes, and the replay shows what it should hold.
  */
-final class ConfigLog implements Consumer<LogEntry> {
+final class ConfigLog {
 
-    /** Beside its SQL, a write carries one such event, or a list of them, for the caches. */
-    private static final String EVENT = "ConfigDumpEvent";
+    /** Nacos's schema file puts the first admin into these tables, so no log entry does. */
+    private static final Set<String> SEEDED = Set.of("users", "roles");
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
-                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .build();
+    /** The SQL states of bad data, a violated constraint and bad grammar, which Nacos skips. */
+    private static final String REJECTED = "(07|21|22|23|42).*";
 
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Event(
-            @Nullable String namespaceId,
-            @Nullable String group,
-            @Nullable String dataId,
-            @Nullable String content,
-            boolean remove,
-            boolean beta,
-            @Nullable String tag,
-            @Nullable String grayName) {
+    private final Connection derby;
+    private long applied;
+    private boolean unreadable;
 
-        boolean isVariant() {
-            return beta || !text(tag).isEmpty() || !text(grayName).isEmpty();
-        }
+    private ConfigLog(Connection derby, long applied) {
+        this.derby = derby;
+        this.applied = applied;
     }
 
-    /** The digest of the content by key; empty for a deleted config. */
-    private final Map<String, Optional<RowDigest>> last = new HashMap<>();
-
-    private long unreadable;
-
-    @Override
-    public void accept(LogEntry entry) {
-        if (entry.type() != LogEntry.Type.DATA) {
-            return;
-        }
-        try {
-            if (LogEntries.decode(entry.data()).orThrow() instanceof LogEntries.Write write) {
-                write.request().getExtendInfoMap().forEach(this::attachment);
-            }
-        } catch (DecodeException | JacksonException e) {
-            unreadable++;
-        }
-    }
-
-    void attachment(String name, String json) {
-        if (!name.contains(EVENT)) {
-            return;
-        }
-        for (Event event : JSON.readValue(json, Event[].class)) {
-            if (!event.isVariant()) {
-                last.put(
-                        key(event.namespaceId(), event.group(), event.dataId()),
-                        event.remove() ? Optional.empty() : digest(event.content()));
-            }
-        }
-    }
-
-    long unreadableEntries() {
-        return unreadable;
-    }
-
-    /** The keys for which Derby does not hold the last write of the log, sorted. */
-    List<String> notIn(Connection derby) throws SQLException {
-        Map<String, Optional<RowDigest>> stored = new HashMap<>();
-        try (Statement statement = derby.createStatement();
-                ResultSet row =
-                        statement.executeQuery(
-                                "SELECT tenant_id, group_id, data_id, content FROM config_info")) {
-            while (row.next()) {
-                String key = key(row.getString(1), row.getString(2), row.getString(3));
-                if (last.containsKey(key)) {
-                    stored.put(key, digest(row.getString(4)));
+    /**
+     * The {@link DerbyCopy#replicatedDigests} after the last entry; empty if one cannot be applied.
+     *
+     * @param folder for the temporary database; it must not exist yet
+     */
+    static Optional<Map<String, RowDigest>> replay(
+            Path home, GroupFolder group, StoreReader reader, Path folder)
+            throws IOException, SQLException {
+        long snapshot = group.newestSnapshot();
+        Path archive = group.snapshot(snapshot).resolve(SnapshotArchive.CONFIG.fileName());
+        try (DerbyCopy copy =
+                snapshot == 0
+                        ? DerbyCopy.open(home, folder)
+                        : DerbyCopy.ofSnapshot(home, archive, folder)) {
+            Connection derby = copy.connection();
+            if (snapshot == 0) {
+                for (DerbyTable table : DerbyTable.all(derby)) {
+                    if (!SEEDED.contains(table.name())) {
+                        table.deleteRows(derby);
+                    }
                 }
             }
+            ConfigLog log = new ConfigLog(derby, snapshot);
+            derby.setAutoCommit(false);
+            boolean whole = reader.read(group, false, log::accept).isWhole();
+            derby.setAutoCommit(true);
+            return whole && !log.unreadable
+                    ? Optional.of(copy.replicatedDigests())
+                    : Optional.empty();
         }
-        return last.entrySet().stream()
-                .filter(
-                        write ->
-                                !write.getValue()
-                                        .equals(
-                                                stored.getOrDefault(
-                                                        write.getKey(), Optional.empty())))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
     }
 
-    private static Optional<RowDigest> digest(@Nullable String content) {
-        return Optional.of(RowDigest.EMPTY.plus(Collections.singletonList(content)));
+    private void accept(LogEntry entry) {
+        if (entry.type() != LogEntry.Type.DATA || entry.index() <= applied) {
+            return;
+        }
+        applied = entry.index();
+        try {
+            byte[] data = entry.data();
+            // The decoder's limit suits the registry's groups. Only a large publish exceeds it.
+            if (data.length > LogEntries.MAX_BYTES) {
+                apply(WriteRequest.parseFrom(data));
+            } else if (LogEntries.decode(data).orThrow() instanceof LogEntries.Write write) {
+                apply(write.request());
+            }
+        } catch (DecodeException | IOException | SQLException e) {
+            unreadable = true;
+        }
     }
 
-    private static String key(
-            @Nullable String tenant, @Nullable String group, @Nullable String id) {
-        return (text(tenant).isEmpty() ? "" : tenant + "/") + group + "/" + id;
-    }
-
-    private static String text(@Nullable String value) {
-        return Objects.requireNonNullElse(value, "");
+    /** The log also holds the writes that Nacos rejected, which are rolled back here as well. */
+    private void apply(WriteRequest write) throws IOException, SQLException {
+        List<LoggedStatement> statements = LoggedStatement.decode(write.getData().newInput());
+        try {
+            for (LoggedStatement statement : statements) {
+                if (statement.execute(derby) == 0 && statement.mustChangeRow()) {
+                    derby.rollback();
+                    return;
+                }
+            }
+            derby.commit();
+        } catch (SQLException e) {
+            derby.rollback();
+            if (!String.valueOf(e.getSQLState()).matches(REJECTED)) {
+                throw e;
+            }
+        }
     }
 }

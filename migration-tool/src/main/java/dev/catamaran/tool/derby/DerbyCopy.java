@@ -15,9 +15,14 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * An opened copy of a home's Derby database. Derby writes to every database that it opens, if only
@@ -27,6 +32,11 @@ final class DerbyCopy implements Closeable {
 
     /** The user of Nacos, whose name is also that of its schema. */
     private static final String USER = "nacos";
+
+    private static final String SNAPSHOT_FOLDER = "derby_data/derby-data/";
+
+    /** Each server of a cluster writes to these tables directly, without raft. */
+    private static final Set<String> UNREPLICATED = Set.of("group_capacity", "tenant_capacity");
 
     private record FileState(Path file, long size, long modified) {}
 
@@ -61,6 +71,29 @@ final class DerbyCopy implements Closeable {
             }
         }
         requireUnchanged(home, files);
+        return boot(home, copy, files);
+    }
+
+    /** Unpacks and opens the backup of the database that a raft snapshot of this home holds. */
+    static DerbyCopy ofSnapshot(Path home, Path archive, Path copy) throws IOException {
+        try (ZipFile zip = new ZipFile(archive.toFile())) {
+            for (ZipEntry entry : zip.stream().filter(one -> !one.isDirectory()).toList()) {
+                // a server on Windows writes backslashes
+                String name = entry.getName().replace('\\', '/').replace(SNAPSHOT_FOLDER, "");
+                Path to = copy.resolve(name).normalize();
+                if (!to.startsWith(copy.normalize())) {
+                    throw new IOException(archive + " has an entry outside its database: " + name);
+                }
+                Files.createDirectories(to.getParent());
+                try (InputStream in = zip.getInputStream(entry)) {
+                    Files.copy(in, to);
+                }
+            }
+        }
+        return boot(home, copy, List.of());
+    }
+
+    private static DerbyCopy boot(Path home, Path copy, List<FileState> files) throws IOException {
         // or Derby writes derby.log into the working directory
         System.setProperty("derby.stream.error.method", "java.io.OutputStream.nullOutputStream");
         try {
@@ -161,6 +194,18 @@ final class DerbyCopy implements Closeable {
     /** Refuses if a server has opened the original since it was copied. */
     void requireUnchanged() throws IOException {
         requireUnchanged(home, original);
+    }
+
+    /** The digests of the tables that raft replicates and that have rows, by name. */
+    Map<String, RowDigest> replicatedDigests() throws SQLException {
+        Map<String, RowDigest> digests = new HashMap<>();
+        for (DerbyTable table : DerbyTable.all(connection)) {
+            RowDigest digest = table.replicatedDigest(connection);
+            if (digest.rows() > 0 && !UNREPLICATED.contains(table.name())) {
+                digests.put(table.name(), digest);
+            }
+        }
+        return digests;
     }
 
     Path home() {

@@ -55,11 +55,21 @@ record DerbyTable(String storedName, List<String> columns) {
     }
 
     private static String select(String name) {
-        return "SELECT * FROM NACOS.\"" + name.replace("\"", "\"\"") + "\"";
+        return "SELECT * FROM " + qualified(name);
+    }
+
+    private static String qualified(String name) {
+        return "NACOS.\"" + name.replace("\"", "\"\"") + "\"";
     }
 
     String name() {
         return storedName.toLowerCase(Locale.ROOT);
+    }
+
+    void deleteRows(Connection derby) throws SQLException {
+        try (Statement statement = derby.createStatement()) {
+            statement.execute("DELETE FROM " + qualified(storedName));
+        }
     }
 
     /** Reads all rows, one at a time. */

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Finds out whether the first of some homes holds every acknowledged write. In a cluster, each such
@@ -24,17 +26,21 @@ import java.util.Optional;
 final class ReplicaCheck {
 
     private static final String GROUP = "nacos_config";
-    private static final int MAX_KEYS = 5;
+
+    /** Old history is deleted by local time, so a replay in another zone deletes other rows. */
+    private static final String HISTORY = "his_config_info";
 
     private static final String OVERRIDE = " To import the first home as it is, add --allow-stale.";
     private static final String CATCH_UP =
-            "Start the cluster, wait until every server serves the latest configs, and stop it"
-                    + " again."
+            "Leave out a server that stopped early, if the others are a majority. Otherwise start"
+                + " the cluster on Derby, wait until every server serves the latest configs, and"
+                + " stop it again."
                     + OVERRIDE;
 
     private final Path scratch;
     private final List<Finding> doubts = new ArrayList<>();
-    private int voters = 1;
+    private int voters;
+    private int logs;
 
     private ReplicaCheck(Path scratch) {
         this.scratch = scratch;
@@ -47,14 +53,17 @@ final class ReplicaCheck {
         for (int i = 0; i < copies.size(); i++) {
             DerbyCopy copy = copies.get(i);
             try {
-                check.log(copy);
-                Map<String, RowDigest> digests = copies.size() > 1 ? digests(copy) : Map.of();
+                Map<String, RowDigest> digests = copy.replicatedDigests();
+                check.log(copy, digests);
                 if (i == 0) {
                     first = digests;
                 } else if (!digests.equals(first)) {
                     check.doubt(
                             "homes-differ",
-                            "its database differs from that of " + copies.get(0).home(),
+                            "its database differs from that of "
+                                    + copies.get(0).home()
+                                    + " in "
+                                    + String.join(", ", differing(first, digests)),
                             copy,
                             "Name homes of one cluster. " + CATCH_UP);
                 }
@@ -63,60 +72,62 @@ final class ReplicaCheck {
             }
         }
         int majority = check.voters / 2 + 1;
-        if (copies.size() < majority) {
+        if (check.voters > 0 && check.logs < majority) {
             check.doubt(
                     "too-few-homes",
                     "the cluster has %d servers, and fewer than %d of them can lack the last writes"
                             .formatted(check.voters, majority),
                     copies.get(0),
-                    "Name at least %d homes; copies of their data folders do.%s"
+                    "Name at least %d homes; copies of their whole data folders do.%s"
                             .formatted(majority, OVERRIDE));
         }
         return check.doubts;
     }
 
-    private static Map<String, RowDigest> digests(DerbyCopy copy) throws SQLException {
-        Map<String, RowDigest> digests = new HashMap<>();
-        for (DerbyTable table : DerbyTable.all(copy.connection())) {
-            RowDigest digest = table.replicatedDigest(copy.connection());
-            if (digest.rows() > 0) {
-                digests.put(table.name(), digest);
-            }
-        }
-        return digests;
+    private static SortedSet<String> differing(
+            Map<String, RowDigest> one, Map<String, RowDigest> other) {
+        SortedSet<String> tables = new TreeSet<>(one.keySet());
+        tables.addAll(other.keySet());
+        tables.removeIf(table -> Objects.equals(one.get(table), other.get(table)));
+        return tables;
     }
 
-    private void log(DerbyCopy copy) throws IOException, SQLException {
+    private void log(DerbyCopy copy, Map<String, RowDigest> stored)
+            throws IOException, SQLException {
         GroupFolder group = new GroupFolder(HomeLayout.of(copy.home()).raft().resolve(GROUP));
-        if (!Files.isDirectory(group.log())) {
+        if (!Files.isDirectory(group.path())) {
             return;
         }
-        ConfigLog log = new ConfigLog();
-        StoreFacts facts =
+        logs++;
+        StoreReader reader =
                 new StoreReader(
-                                RocksLibraries.ofThisMachine().toRead(Optional.empty()).load(),
-                                scratch)
-                        .read(group, false, log);
+                        RocksLibraries.ofThisMachine().toRead(Optional.empty()).load(), scratch);
+        StoreFacts facts = reader.read(group);
+        if (facts.isWhole() && facts.configuration().isEmpty()) {
+            doubt("behind-the-log", "the server has never joined its cluster", copy, CATCH_UP);
+        }
         voters = Math.max(voters, facts.configuration().map(it -> it.peers().size()).orElse(1));
-        if (!facts.isWhole() || log.unreadableEntries() > 0) {
+        Optional<Map<String, RowDigest>> replayed =
+                facts.isWhole()
+                        ? ConfigLog.replay(
+                                copy.home(), group, reader, scratch.resolve("replay-" + logs))
+                        : Optional.empty();
+        if (replayed.isEmpty()) {
             doubt(
                     "log-unreadable",
-                    "the raft log of %s cannot be read to its end".formatted(GROUP),
+                    "the raft log of %s cannot be replayed to its end".formatted(GROUP),
                     copy,
                     "See catamaran inspect, and name the homes of other servers." + OVERRIDE);
             return;
         }
-        List<String> missing = log.notIn(copy.connection());
-        if (!missing.isEmpty()) {
+        SortedSet<String> stale = differing(stored, replayed.get());
+        stale.remove(HISTORY);
+        if (!stale.isEmpty()) {
             doubt(
                     "behind-the-log",
-                    "Derby lacks the last write in the raft log for %d configs, among them %s"
-                            .formatted(
-                                    missing.size(),
-                                    String.join(", ", missing.stream().limit(MAX_KEYS).toList())),
+                    "Derby differs from the raft snapshot and log in " + String.join(", ", stale),
                     copy,
-                    "A write that Nacos rejected looks the same: publish that config again. Else: "
-                            + CATCH_UP);
+                    CATCH_UP);
         }
     }
 

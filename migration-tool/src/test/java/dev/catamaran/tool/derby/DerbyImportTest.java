@@ -181,30 +181,6 @@ class DerbyImportTest {
         assertRefused(database, "Derby cannot read the database", home);
     }
 
-    @Tag("full")
-    @Test
-    void findsTheWritesOfTheRaftLogThatDerbyLacks(@TempDir Path home) throws Exception {
-        DerbyHomes.create(home);
-        ConfigLog log = new ConfigLog();
-        String event = "{\"namespaceId\":\"\",\"group\":\"G\",\"handleIp\":null,\"dataId\":%s}";
-        for (String write :
-                List.of(
-                        "\"small\",\"content\":\"earlier\"",
-                        "\"small\",\"content\":\"x \"",
-                        "\"small\",\"content\":\"trial\",\"beta\":true",
-                        "\"lost\",\"content\":\"y\"",
-                        "\"gone\",\"remove\":true")) {
-            log.attachment("model.ConfigDumpEvent", event.formatted(write));
-        }
-        log.attachment(
-                "model.ConfigDumpEvent@@many",
-                "[" + event.formatted("\"big\",\"remove\":true") + "]");
-
-        try (DerbySource source = DerbySource.open(List.of(home))) {
-            assertThat(log.notIn(source.connection())).containsExactly("G/big", "G/lost");
-        }
-    }
-
     private static void assertRefused(TestDatabase database, String reason, Path... homes)
             throws Exception {
         Map<String, List<Object>> before = database.structure();

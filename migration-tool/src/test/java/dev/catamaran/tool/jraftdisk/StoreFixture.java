@@ -86,6 +86,11 @@ final class StoreFixture {
     }
 
     StoreFixture snapshot(long index, long term, Configuration members, byte[] content) {
+        return snapshot(index, term, members, "data.zip", content);
+    }
+
+    StoreFixture snapshot(
+            long index, long term, Configuration members, String file, byte[] content) {
         Path folder = group.snapshots().resolve("snapshot_" + index);
         StoredSnapshotMeta.Builder meta =
                 StoredSnapshotMeta.newBuilder()
@@ -94,14 +99,14 @@ final class StoreFixture {
         members.peers().forEach(peer -> meta.addPeers(peer.text()));
         try {
             Files.createDirectories(folder);
-            Files.write(folder.resolve("data.zip"), content);
+            Files.write(folder.resolve(file), content);
             MessageFile.SNAPSHOT.write(
                     folder.resolve("__raft_snapshot_meta"),
                     StoredSnapshot.newBuilder()
                             .setMeta(meta)
                             .addFiles(
                                     StoredFile.newBuilder()
-                                            .setName("data.zip")
+                                            .setName(file)
                                             .setMeta(
                                                     StoredFileMeta.newBuilder()
                                                             .setUserMeta(
