@@ -2,6 +2,7 @@ package dev.catamaran.tool.explain;
 
 import dev.catamaran.tool.explain.Finding.Severity;
 import dev.catamaran.tool.plan.Situation.Storage;
+import dev.catamaran.tool.release.DerbyRemedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -38,8 +39,7 @@ final class InventoryRules {
                 List.of(
                         "back up the configurations before any hop, and replace no server by a"
                                 + " Catamaran member while its vote there is needed",
-                        "to move them to MySQL, stop the servers: catamaran schema import-derby"
-                                + " HOME... --url JDBC_URL"));
+                        "to move them to MySQL, " + DerbyRemedy.TEXT));
     }
 
     private static Finding clients(SortedMap<String, Integer> clients) {

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.release.NacosReleases.version;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
+import dev.catamaran.tool.release.DerbyRemedy;
 import dev.catamaran.tool.schema.NacosTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,6 @@ final class Changes {
      * @param text what to do
      */
     private record Change(MemberVersion since, boolean embeddedToo, String text) {}
-
-    static final String IMPORT_DERBY = "catamaran schema import-derby HOME... --url JDBC_URL";
 
     private static final MemberVersion ENCRYPTION = version("2.1.0");
     private static final List<MemberVersion> SCHEMA_CHANGES =
@@ -143,8 +142,8 @@ final class Changes {
         if (here.storage() == Storage.EMBEDDED && crosses(here, to, ENCRYPTION)) {
             texts.add(
                     "Derby lacks the column encrypted_data_key, and Nacos does not add it. To keep"
-                            + " the configuration, stop the servers and move it to MySQL first: "
-                            + IMPORT_DERBY);
+                            + " the configuration, "
+                            + DerbyRemedy.TEXT);
         }
 
         return texts;

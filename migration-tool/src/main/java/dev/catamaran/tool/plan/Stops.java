@@ -3,6 +3,7 @@ package dev.catamaran.tool.plan;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Stop;
+import dev.catamaran.tool.release.DerbyRemedy;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.NacosReleases.RocksDb;
 import dev.catamaran.tool.release.UpgradePolicy;
@@ -225,8 +226,6 @@ final class Stops {
                         + " one mixes 1.x and 2.x writers of the group nacos_config, whose SQL"
                         + " differs (the column encrypted_data_key is new in 2.1), and servers of"
                         + " 2.2.3 do not start on an empty configuration table",
-                "take the parallel way; or stop the servers and move the configuration to MySQL"
-                        + " first: "
-                        + Changes.IMPORT_DERBY);
+                "take the parallel way; or " + DerbyRemedy.TEXT);
     }
 }

@@ -29,8 +29,7 @@ public final class UpgradePolicy {
                     "embedded-storage",
                     "the cluster keeps its configuration in embedded storage, whose SQL differs"
                             + " between releases",
-                    "stop the servers and move it to MySQL first: catamaran schema import-derby"
-                            + " HOME... --url JDBC_URL");
+                    DerbyRemedy.TEXT);
 
     private static final int MIN_NODES = 3;
 

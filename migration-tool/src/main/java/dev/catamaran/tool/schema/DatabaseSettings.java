@@ -3,6 +3,7 @@ package dev.catamaran.tool.schema;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.release.DerbyRemedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,19 @@ public record DatabaseSettings(
                 Optional.empty());
     }
 
+    /**
+     * Whether the settings of a home are readable and name a database server. Its data folder
+     * cannot tell, since Derby's files stay after a move to MySQL.
+     */
+    public static boolean namesDatabaseServer(Path home, Map<String, String> environment) {
+        try {
+            return !read(home, environment).embedded();
+        } catch (IOException | NacosProperties.UnresolvedException unknown) {
+            // a copy of the data folder alone has no settings
+            return false;
+        }
+    }
+
     /** The entries of a properties file; none if it does not exist. */
     public static Map<String, String> entries(Path file) throws IOException {
         try {
@@ -162,10 +176,9 @@ public record DatabaseSettings(
 
     /** What to do about a home that is {@link #embedded}. */
     public static String embeddedRemedy(Object home) {
-        return ("Stop the server and move the configuration to MySQL or MariaDB first: catamaran"
-                        + " schema import-derby %s --url JDBC_URL. If it is there already, set"
-                        + " spring.datasource.platform=mysql and db.url.0 in"
-                        + " conf/application.properties.")
-                .formatted(home);
+        return "To leave Derby, "
+                + DerbyRemedy.TEXT
+                + ". If the configuration of %s is in MySQL already, set spring.datasource.platform=mysql and db.url.0 in conf/application.properties."
+                        .formatted(home);
     }
 }

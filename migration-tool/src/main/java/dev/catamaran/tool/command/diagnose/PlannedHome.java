@@ -9,6 +9,7 @@ import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.plan.Situation;
 import dev.catamaran.tool.plan.VersionRange;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,11 +61,11 @@ record PlannedHome(
             HomeInspector.Answer answer = inspector.inspect(home);
             return answer instanceof HomeInspector.Answer.NoHome none
                     ? new Reading.Unusable(none.finding().text())
-                    : of(((HomeInspector.Answer.Inspected) answer).inspection());
+                    : of(((HomeInspector.Answer.Inspected) answer).inspection(), home);
         }
     }
 
-    private static Reading of(HomeInspection inspection) {
+    private static Reading of(HomeInspection inspection, Path home) {
         HomeRecords records = inspection.records();
         HomeRecords.VersionGuess guess = records.version();
         Optional<VersionRange> versions = VersionRange.ofHome(guess.text());
@@ -92,7 +93,9 @@ record PlannedHome(
                 new PlannedHome(
                         versions.get(),
                         nodes(inspection),
-                        storage(inspection),
+                        DatabaseSettings.namesDatabaseServer(home, System.getenv())
+                                ? Situation.Storage.EXTERNAL
+                                : storage(inspection),
                         count(records),
                         notes));
     }

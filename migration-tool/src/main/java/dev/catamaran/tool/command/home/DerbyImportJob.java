@@ -1,6 +1,5 @@
 package dev.catamaran.tool.command.home;
 
-import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.command.common.TerminalProgress;
 import dev.catamaran.tool.derby.DerbyImport;
@@ -134,20 +133,17 @@ record DerbyImportJob(List<Path> homes, String url, ZoneId zone, boolean allowSt
         if (!dryRun) {
             warnings.addAll(SchemaReport.of(database).warnings());
             lines.add(
-                    "Before the next start, set spring.datasource.platform=mysql, db.num=1,"
-                            + " db.url.0, db.user.0 and db.password.0 on every server.");
+                    "On every server, remove -p embedded or EMBEDDED_STORAGE, and set"
+                        + " spring.datasource.platform=mysql, db.num=1, db.url.0, db.user.0 and"
+                        + " db.password.0. Start the same release with them before you upgrade; see"
+                        + " docs/tool/derby.md.");
         }
         return replies.done(lines, warnings, Map.of("rows", job.rows(), "digest", job.digest()));
     }
 
     /** A home that has moved to a database server keeps its old Derby folder. */
     private static Optional<Finding> leftOver(Path home) {
-        try {
-            if (DatabaseSettings.read(home, System.getenv()).embedded()) {
-                return Optional.empty();
-            }
-        } catch (IOException | NacosProperties.UnresolvedException unknown) {
-            // a copy of the data folder alone has no settings
+        if (!DatabaseSettings.namesDatabaseServer(home, System.getenv())) {
             return Optional.empty();
         }
         return Optional.of(

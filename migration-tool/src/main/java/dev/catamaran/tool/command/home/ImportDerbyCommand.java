@@ -37,7 +37,7 @@ final class ImportDerbyCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "HOME",
-            description = "Home of a stopped server; for a cluster, those of a majority.")
+            description = "Home of a stopped server; for a cluster, all, or at least a majority.")
     private List<Path> homes = new ArrayList<>();
 
     @Option(

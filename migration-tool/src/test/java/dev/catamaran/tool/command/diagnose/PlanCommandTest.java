@@ -56,6 +56,18 @@ class PlanCommandTest {
     }
 
     @Test
+    void ignoresTheDerbyFilesOfAHomeThatHasMovedToMysql() throws Exception {
+        Path home = GoldenHomes.unpacked("2.4.1", folder);
+        Files.writeString(
+                Files.createDirectories(home.resolve("conf")).resolve("application.properties"),
+                "spring.datasource.platform=mysql\ndb.url.0=jdbc:mysql://127.0.0.1/nacos\n");
+
+        assertThat(run("plan", "--from", home.toString(), "--to", "2.5.1", "--json")).isZero();
+        assertThat(JsonMapper.shared().readTree(out.toString()).path("storage").asString())
+                .isEqualTo("external");
+    }
+
+    @Test
     void neverAdvisesAnOlderRocksDbThanTheHomeHas() throws Exception {
         Path home = GoldenHomes.unpacked("2.4.1", folder);
 
