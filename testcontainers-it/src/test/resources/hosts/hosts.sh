@@ -8,7 +8,7 @@
 #       logins=off|file|option  off (default), on in application.properties, or on only by -D
 #       start=unit|script       the Type=forking unit "nacos" (default), or bare startup.sh
 #       mode=cluster|standalone a standalone server has only host 1
-#       storage=mysql|derby     Derby only for a standalone server
+#       storage=mysql|derby     beside a cluster on Derby, MySQL runs with an empty database
 #       earlier=ARCHIVE         a Nacos 1.4 that runs in the home first, and gets some records
 #       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
 #       hardened=no|yes         yes: Java 8 only, umask 077, a banner, /tmp as noexec, data on a mount,
@@ -128,7 +128,8 @@ start_mysql() {
 CREATE DATABASE nacos CHARACTER SET utf8mb4;
 CREATE USER nacos IDENTIFIED BY '$(cat "$dir/db-password")';
 GRANT ALL ON nacos.* TO nacos;
-USE nacos;
+SQL
+    [ "$storage" = derby ] || sql nacos <<SQL
 $(tar -xzOf "$nacos" --wildcards 'nacos/conf/*mysql*.sql')
 REPLACE INTO users VALUES ('nacos', '$PASSWORD_HASH', TRUE);
 REPLACE INTO roles VALUES ('nacos', 'ROLE_ADMIN');
@@ -205,7 +206,7 @@ Type=forking
 User=nacos
 Environment=JAVA_HOME=$JAVA8 "JAVA_OPT=$java_opt"
 WorkingDirectory=/opt/nacos
-ExecStart=/opt/nacos/bin/startup.sh -m $mode
+ExecStart=/opt/nacos/bin/startup.sh $startup_options
 ExecStop=/opt/nacos/bin/shutdown.sh
 SuccessExitStatus=143
 Restart=always
@@ -234,7 +235,7 @@ add_watchdog() {
 #!/bin/sh
 export JAVA_HOME=$JAVA8 JAVA_OPT='$java_opt' JAVA_TOOL_OPTIONS='${CATAMARAN_IT_JAVA_OPTIONS:-}'
 cd /opt/nacos
-pgrep -f /opt/nacos/target/nacos-server.jar || { bin/startup.sh -m $mode; sleep 1; }
+pgrep -f /opt/nacos/target/nacos-server.jar || { bin/startup.sh $startup_options; sleep 1; }
 SCRIPT
     chmod 755 "$root/usr/local/bin/nacos-watchdog"
     printf '%s nacos flock -on /opt/nacos /usr/local/bin/nacos-watchdog >/dev/null 2>&1\n' @reboot '* * * * *' >"$root/etc/cron.d/nacos"
@@ -300,7 +301,7 @@ start_nacos() {
         "${ssh[@]}" sudo systemctl enable --quiet --now nacos
     else
         "${ssh[@]}" "cd /opt/nacos && sudo -u nacos JAVA_HOME=$JAVA8 JAVA_OPT='$java_opt'" \
-            "bin/startup.sh -m $mode >/dev/null 2>&1"
+            "bin/startup.sh $startup_options >/dev/null 2>&1"
     fi
 }
 
@@ -428,6 +429,8 @@ up() {
         secret=SecretKey012345678901234567890123456789012345678901234567890123456789 identity=serverIdentity
     fi
     [ "$mode" = cluster ] || HOSTS=1
+    startup_options="-m $mode"
+    [ "$mode/$storage" != cluster/derby ] || startup_options+=" -p embedded"
     [ "$logins" != option ] || java_opt=-Dnacos.core.auth.enabled=true
     # Nacos itself cannot load RocksDB from such a /tmp
     [ "$hardened" = no ] || java_opt+=" -Djava.io.tmpdir=/var/tmp"
@@ -446,7 +449,7 @@ up() {
         boot "$n"
     done
     declare -p java8 java17 hardened HOSTS >"$dir/boot-options"
-    [ "$storage" = derby ] || start_mysql
+    [ "$mode/$storage" = standalone/derby ] || start_mysql
     start_servers "${earlier:-$nacos}"
     [ -z "$earlier" ] || grow
     [ "$aged" = no ] || age
