@@ -30,6 +30,7 @@ public final class ImageVariables {
     private static final String AUTH = "nacos.core.auth.";
     private static final String BASE_DIR = "server.tomcat.basedir";
     private static final String PLATFORM = "spring.datasource.platform";
+    private static final String EXPOSED_ROUTES = "management.endpoints.web.exposure.include";
     private static final String LOOPBACK = "127.0.0.1";
 
     private static final Map<String, String> VARIABLE_OF_KEY =
@@ -222,6 +223,10 @@ public final class ImageVariables {
         }
         if (nacos3) {
             Nacos3Settings.convert(settings, derived.carried().properties(), seed);
+            if (old.source(EXPOSED_ROUTES).isEmpty() && !staysSet(EXPOSED_ROUTES)) {
+                // images from 3.0.3 on replace this default of Spring, which probes rely on
+                settings.putIfAbsent(EXPOSED_ROUTES, "health");
+            }
         }
         mounted.addImports(settings);
         Map<String, String> references =

@@ -34,6 +34,16 @@ public interface PlatformInspector {
         return false;
     }
 
+    /** Why the platform's readiness probe or health check does not pass for a running server. */
+    default List<String> probeProblems(String address) throws IOException, InterruptedException {
+        return List.of();
+    }
+
+    /** How long after a server's start the platform may wait before it probes that server. */
+    default Duration probeDelay(String address) throws IOException, InterruptedException {
+        return Duration.ZERO;
+    }
+
     /** How much longer than on hosts persistent writes wait for the last 1.x server's successor. */
     default Duration extraWriteGap() {
         return Duration.ZERO;

@@ -279,7 +279,15 @@ final class RestartSequence {
         if (step.kind() == Step.Kind.NACOS2) {
             avoidUpstream("");
         }
-        if (joins) {
+        // a packet filter could refuse the probe itself, so it opens first
+        boolean filtered = observer.file().packetFilter();
+        if (joins && filtered) {
+            fence.open(node);
+        }
+        if (!server.isMember()) {
+            job.awaitProbes(node);
+        }
+        if (joins && !filtered) {
             fence.open(node);
         }
         gate.settle(step, readySinceMs);

@@ -300,6 +300,18 @@ final class RunningJob {
         }
     }
 
+    /** Waits for the platform's probes. On the way back, a failing one is only a warning. */
+    void awaitProbes(String address) throws IOException, StepFailedException, InterruptedException {
+        String what = address + " to pass its probes";
+        Duration limit = startLimit().plus(platform.inspector().probeDelay(address));
+        Observer.Check check = () -> platform.inspector().probeProblems(address);
+        if (progress.rollback() || mark(Undo.CAUSE).isPresent()) {
+            observer.awaitOrWarn(what, limit, check, "clients may not reach " + address);
+        } else {
+            observer.await(what, limit, check);
+        }
+    }
+
     /** A check that this server answers at an address. */
     Observer.Check answersAs(ManagedServer server, String address) {
         return () -> {

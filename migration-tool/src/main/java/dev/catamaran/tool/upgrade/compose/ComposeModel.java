@@ -2,9 +2,9 @@ package dev.catamaran.tool.upgrade.compose;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
-import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
+import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.file.YamlText;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -194,11 +193,7 @@ final class ComposeModel {
     ComposeModel forNacos3(String service, List<String> consolePorts) {
         ComposeModel copy = copy();
         consolePorts.forEach(port -> copy.edit(service).withArrayProperty("ports").add(port));
-        if (copy.edit(service).at("/healthcheck/test") instanceof ArrayNode test) {
-            for (int i = 0; i < test.size(); i++) {
-                test.set(i, ServerApi.healthPathOn3x(test.get(i).asString()));
-            }
-        }
+        HealthCommand.moveToNacos3(copy.edit(service).at("/healthcheck/test"));
         return copy;
     }
 

@@ -116,7 +116,10 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
             model =
                     model.withDataVolume(service)
                             .withGrpcPorts(service, member(node.getKey()).port())
-                            .withImage(service, image, saved().settings(service).nacos2());
+                            .withImage(
+                                    service,
+                                    image,
+                                    saved().forImage(saved().settings(service), image).nacos2());
             if (NacosReleases.isNacos3(NacosReleases.version(release))) {
                 model = model.forNacos3(service, ConsolePorts.saved(saved(), service));
             }

@@ -25,6 +25,12 @@ public final class ComposeChanges {
             Pattern.compile(
                     "(?i)password=|//[^/\"]*@|(pass|pwd|secret|credential|token\\b(?!\\.)|key\\b|identity)[^\"]*\":\"(?!\\$\\{)");
 
+    /** Any other variable is the operator's own, and may hold a secret under any name. */
+    private static final Pattern KNOWN_VARIABLE =
+            Pattern.compile(
+                    "(MYSQL_SERVICE|NACOS_AUTH|JVM|TOMCAT)_.*|NACOS_(APPLICATION_PORT|SERVER_IP)"
+                            + "|SPRING_(APPLICATION_JSON|DATASOURCE_PLATFORM)|MODE|LC_ALL|TZ");
+
     private final ObjectNode root = JsonMapper.shared().createObjectNode();
     private final StringBuilder secrets = new StringBuilder();
     private String remark = "";
@@ -70,7 +76,8 @@ public final class ComposeChanges {
     }
 
     private String shown(String service, String variable, String value) {
-        if (!variable.matches(".*(PASSWORD|TOKEN|IDENTITY_VALUE)")
+        if (KNOWN_VARIABLE.matcher(variable).matches()
+                && !variable.matches(ContainerSettings.SECRET_VARIABLE)
                 && !HOLDS_SECRET.matcher(value).find()) {
             return value.replace("$", "$$");
         }

@@ -138,4 +138,9 @@ public record Container(JsonNode json) {
     public String hostname() {
         return json.at("/Config/Hostname").asString("");
     }
+
+    /** The state of its health check: starting, healthy or unhealthy; empty if it has none. */
+    String health() {
+        return json.at("/State/Health/Status").asString("");
+    }
 }

@@ -23,7 +23,7 @@ import java.util.List;
 record ContainerCopy(Path root) implements AutoCloseable {
 
     /** Java prefers the file to the system's clock. */
-    private static final String SYSTEM_ZONE = "grep . /etc/timezone 2>/dev/null || date +GMT%z";
+    static final String SYSTEM_ZONE = "grep . /etc/timezone 2>/dev/null || date +GMT%z";
 
     static ContainerCopy create() throws IOException {
         return new ContainerCopy(Files.createTempDirectory("catamaran-container"));

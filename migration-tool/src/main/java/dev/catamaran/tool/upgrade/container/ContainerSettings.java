@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
+import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
@@ -44,6 +45,8 @@ public record ContainerSettings(
         Map<String, String> nacos2,
         Map<String, String> companion,
         Map<String, String> trial) {
+    /** Matches the names of the image's variables that hold secrets. */
+    static final String SECRET_VARIABLE = ".*(PASSWORD|TOKEN|IDENTITY_VALUE)";
 
     /**
      * Reads a container, and changes nothing in it.
@@ -87,6 +90,25 @@ public record ContainerSettings(
                 change.apply(nacos2),
                 change.apply(companion),
                 change.apply(trial));
+    }
+
+    /** Names the secrets that were in no variable before, and which the target gets in one. */
+    Optional<String> secretVariablesNote() {
+        List<String> names =
+                nacos2.entrySet().stream()
+                        .filter(
+                                one ->
+                                        one.getKey().matches(SECRET_VARIABLE)
+                                                && !one.getValue().isEmpty()
+                                                && !process.environment().containsKey(one.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        SecurityNotes.PREFIX
+                                + "the target gets secrets in the variables %s, which docker inspect shows."
+                                        .formatted(names));
     }
 
     public Optional<String> mountedFilesNote(List<String> mounts) {

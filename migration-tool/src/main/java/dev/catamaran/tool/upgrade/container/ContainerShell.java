@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.traffic.Bash;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** Runs shell scripts in a container. */
@@ -36,6 +38,40 @@ public interface ContainerShell {
     default void save(String script, Path file) throws IOException, InterruptedException {
         try (OutputStream out = Files.newOutputStream(file)) {
             run(script, out);
+        }
+    }
+
+    /**
+     * A tar command that succeeds only if its archive is whole. When a file changes, GNU tar ends
+     * with 1 and finishes the archive. BusyBox ends with 1 too, but may have stopped halfway.
+     */
+    static String tar(String arguments) {
+        return "{ tar " + arguments + " || { [ $? = 1 ] && tar --version | grep -q 'GNU tar'; }; }";
+    }
+
+    /** Saves a script's output whole, or leaves the file as it was. */
+    default void saveWhole(String script, Path file) throws IOException, InterruptedException {
+        Path partial = file.resolveSibling(file.getFileName() + ".partial");
+        try {
+            save(script, partial);
+            DurableFiles.sync(partial);
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    /** The same with five attempts, since a running server may change a file while tar reads it. */
+    default void saveArchive(String script, Path file) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                saveWhole(script, file);
+                return;
+            } catch (IOException e) {
+                if (attempt == 5) {
+                    throw e;
+                }
+            }
         }
     }
 

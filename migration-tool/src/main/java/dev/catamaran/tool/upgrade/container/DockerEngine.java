@@ -228,7 +228,7 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
 
     /** The errors in a container's log and its last lines, set off for a message. */
     String logTail(Container container) throws IOException, InterruptedException {
-        Output log = docker("logs", "--tail=400", container.id());
+        Output log = docker("logs", "--tail=3000", container.id());
         return ContainerLog.tail(log.out() + "\n" + log.err(), container.variables());
     }
 }

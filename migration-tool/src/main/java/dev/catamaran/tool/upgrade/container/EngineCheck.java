@@ -150,14 +150,19 @@ public abstract class EngineCheck {
         if (findings.isEmpty() && ContainerSettings.areSound(settings.values())) {
             save(platform.saved);
             consoles(platform, cluster, target.orElseThrow());
-            String locale = engines.get(0).shellIn(deployment.nacos2Image()).utf8Locale();
+            Map<String, String> locales = new HashMap<>();
+            for (String image : images.orElseThrow().releases().keySet()) {
+                locales.put(image, engines.get(0).shellIn(image).utf8Locale());
+            }
+            platform.saved.saveLocales(locales);
             Optional<String> seed = platform.saved.secretSeed(toNacos3);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
                 List<String> mounted = mounts.getOrDefault(node.getKey(), List.of());
                 ContainerSettings next =
-                        node.getValue()
-                                .forRelease(target.orElseThrow(), seed, mounted)
-                                .withLocale(locale);
+                        platform.saved.forImage(
+                                node.getValue().forRelease(target.orElseThrow(), seed, mounted),
+                                deployment.nacos2Image());
+                next.secretVariablesNote().ifPresent(notes::add);
                 next.mountedFilesNote(mounted).ifPresent(notes::add);
                 platform.saved.save(platform.name(node.getKey()), next);
             }
@@ -325,10 +330,17 @@ public abstract class EngineCheck {
         mounts.put(
                 node.toString(), container.mounts().stream().map(Container.Mount::target).toList());
         try {
-            settings.put(
-                    node.toString(),
-                    ContainerSettings.read(
-                            engine.shell(container), container.started(), node, salt));
+            ContainerShell shell = engine.shell(container);
+            ContainerSettings read = ContainerSettings.read(shell, container.started(), node, salt);
+            settings.put(node.toString(), read);
+            findings.addAll(
+                    EarlierAttempt.find(
+                            node.toString(),
+                            read.process().version(),
+                            shell,
+                            (engine.isLocal() ? "" : "at " + engine.destination() + ", run ")
+                                    + "docker exec "
+                                    + container.name()));
         } catch (IOException e) {
             findings.add(ContainerSettings.unreadable(node.toString(), e));
         }

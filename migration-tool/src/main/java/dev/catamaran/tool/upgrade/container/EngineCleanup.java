@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         List<Leftover> all = new ArrayList<>();
         // a single server can return after its upgrade, from the saved settings
         Kind settings = platform.file.nodes().size() == 1 ? Kind.OLD_RELEASE : Kind.SECRETS;
-        addLocal(all, settings, "project.json", "secret-seed");
+        addLocal(all, settings, "project.json", SavedFiles.LOCALES, "secret-seed");
         addLocal(all, Kind.SECRETS, "compose.helpers.yaml", "compose.catamaran.yaml");
         Path backups = platform.saved.folder().resolve("backup");
         if (!Files.notExists(backups)) {
@@ -52,6 +53,7 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
             addLocal(
                     all,
                     settings,
+                    name + EnginePlatform.WAS_HEALTHY,
                     name + ".container.json",
                     name + ".settings.json",
                     name + ".run.json");

@@ -53,9 +53,10 @@ public abstract class EnginePlatform implements ServerControl {
     /** Where a container of Catamaran finds the saved settings. */
     public static final String SAVED_SETTINGS = "/etc/catamaran-settings.json";
 
-    /** tar ends with 1 when a file changed while it was read, which a running server's do. */
-    private static final String PACK_HOME =
-            "cd " + HOME + " && { tar -c -f - conf data || [ $? = 1 ]; }";
+    static final String PACK_HOME = "cd " + HOME + " && " + ContainerShell.tar("-c -f - conf data");
+
+    /** Ends the name of the file that records that a node's health check passed before a stop. */
+    static final String WAS_HEALTHY = ".was-healthy";
 
     protected final PlatformContext context;
     protected final UpgradeFile file;
@@ -206,7 +207,7 @@ public abstract class EnginePlatform implements ServerControl {
             throws IOException, InterruptedException {
         String address = request.address();
         Path backup = SavedFiles.backup(saved.folder(), name(address) + "-running", ".tar");
-        engine(address).shell(existing(address)).save(PACK_HOME, backup);
+        engine(address).shell(existing(address)).saveArchive(PACK_HOME, backup);
     }
 
     @Override
@@ -217,6 +218,9 @@ public abstract class EnginePlatform implements ServerControl {
             saved.settings(name(request.address()));
         }
         Optional<Container> container = container(request.address());
+        if (container.filter(one -> one.health().equals("healthy")).isPresent()) {
+            saved.write(name(request.address()) + WAS_HEALTHY, "");
+        }
         switch (server) {
             case COMPANION -> docker(request, container, "rm", "--force", "--volumes");
             case MEMBER, NACOS2 -> docker(request, container, "stop", "-t", "60");
@@ -365,6 +369,26 @@ public abstract class EnginePlatform implements ServerControl {
         return ended.isPresent()
                 ? Optional.of(engine(request.address()).logTail(ended.get()))
                 : Optional.empty();
+    }
+
+    /** A health check that already failed for the old server says nothing about the new one. */
+    @Override
+    public List<String> probeProblems(String address) throws IOException, InterruptedException {
+        if (Files.notExists(saved.folder().resolve(name(address) + WAS_HEALTHY))) {
+            return List.of();
+        }
+        Container container = existing(address);
+        return container.health().matches("|healthy")
+                ? List.of()
+                : List.of(
+                        "its health check passed before, and now says %s. See State.Health in docker inspect %s"
+                                .formatted(container.health(), container));
+    }
+
+    @Override
+    public Duration probeDelay(String address) throws IOException, InterruptedException {
+        return Duration.ofNanos(
+                existing(address).json().at("/Config/Healthcheck/Interval").asLong(0));
     }
 
     @Override

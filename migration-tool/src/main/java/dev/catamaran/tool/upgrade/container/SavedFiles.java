@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A private folder with what was read before the first stop.
@@ -18,11 +21,12 @@ import java.util.Optional;
  * @param remedy what to do if a file is missing
  */
 public record SavedFiles(Path folder, String remedy) {
+    static final String LOCALES = "locales.json";
+    private static final FileAttribute<?> PRIVATE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     public void write(String name, byte[] content) throws IOException {
-        Files.createDirectories(
-                folder,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(folder, PRIVATE);
         PrivateFile.replace(folder.resolve(name), content);
     }
 
@@ -47,6 +51,22 @@ public record SavedFiles(Path folder, String remedy) {
         return ContainerSettings.fromJson(read(server + ".container.json").getBytes(UTF_8));
     }
 
+    /** Saves a UTF-8 locale of each image, by the image's name. */
+    public void saveLocales(Map<String, String> locales) throws IOException {
+        write(LOCALES, JsonMapper.shared().writeValueAsBytes(locales));
+    }
+
+    /**
+     * The settings with the locale of this image. Jobs of earlier releases know only the target's.
+     */
+    public ContainerSettings forImage(ContainerSettings settings, String image) throws IOException {
+        String locale =
+                Files.notExists(folder.resolve(LOCALES))
+                        ? ""
+                        : DockerEngine.json(read(LOCALES)).path(image).asString("");
+        return locale.isEmpty() ? settings : settings.withLocale(locale);
+    }
+
     /** The value of {@code CATAMARAN_SETTINGS} for a verb that acts as this server. */
     public Path processFile(String server) {
         return folder.resolve(server + ".settings.json");
@@ -62,7 +82,7 @@ public record SavedFiles(Path folder, String remedy) {
     /** A new file in the subfolder {@code backup}. */
     public static Path backup(Path parent, String name, String ending) throws IOException {
         String stamp = Instant.now().toString().replaceAll("[-:]|\\.\\d+", "");
-        return Files.createDirectories(parent.resolve("backup"))
+        return Files.createDirectories(parent.resolve("backup"), PRIVATE)
                 .resolve(name + "-" + stamp + ending);
     }
 }

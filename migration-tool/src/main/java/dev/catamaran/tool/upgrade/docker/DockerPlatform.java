@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.ConsolePorts;
@@ -133,15 +134,11 @@ public final class DockerPlatform extends EnginePlatform {
         String address = request.address();
         switch (server) {
             case MEMBER -> createMember(request);
-            case NACOS2 -> create(request, nacos(address, docker.nacos2Image()));
-            case NEW -> create(request, nacos(address, releases().requireImageOf(request.to())));
+            case NACOS2 -> create(request, nacos(address, docker.nacos2Image(), false));
+            case NEW -> create(request, release(address, request.to()));
             case NACOS1, OLD -> {
-                Optional<String> hop =
-                        file.via().isEmpty()
-                                ? Optional.empty()
-                                : releases().imageOf(request.from());
-                if (hop.isPresent()) {
-                    create(request, nacos(address, hop.get()));
+                if (!file.via().isEmpty() && releases().imageOf(request.from()).isPresent()) {
+                    create(request, release(address, request.from()));
                 } else {
                     createOriginal(request);
                 }
@@ -167,9 +164,20 @@ public final class DockerPlatform extends EnginePlatform {
         }
     }
 
-    private ContainerDefinition nacos(String address, String image) throws IOException {
-        ContainerDefinition next = original(address).successor(image, settings(address).nacos2());
-        return targetsNacos3() ? next.forNacos3(ConsolePorts.saved(saved, name(address))) : next;
+    private ContainerDefinition release(String address, String release)
+            throws IOException, InterruptedException {
+        return nacos(
+                address,
+                releases().requireImageOf(release),
+                NacosReleases.isNacos3(NacosReleases.version(release)));
+    }
+
+    private ContainerDefinition nacos(String address, String image, boolean isNacos3)
+            throws IOException {
+        ContainerDefinition next =
+                original(address)
+                        .successor(image, saved.forImage(settings(address), image).nacos2());
+        return isNacos3 ? next.forNacos3(ConsolePorts.saved(saved, name(address))) : next;
     }
 
     private void createOriginal(Request request)
@@ -361,7 +369,7 @@ public final class DockerPlatform extends EnginePlatform {
     }
 
     private String advice(String address) throws IOException {
-        ContainerDefinition now = nacos(address, docker.nacos2Image());
+        ContainerDefinition now = nacos(address, docker.nacos2Image(), targetsNacos3());
         String label = "com.docker.compose.service=";
         Optional<String> service =
                 now.values("--label").stream().filter(one -> one.startsWith(label)).findFirst();

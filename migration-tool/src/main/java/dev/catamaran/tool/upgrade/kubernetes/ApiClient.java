@@ -171,7 +171,8 @@ class ApiClient implements ObjectReader {
     /** The last lines of a container's log; of its run before the last restart if so asked. */
     String log(String pod, String container, boolean previous)
             throws IOException, InterruptedException {
-        String query = "/log?tailLines=400&container=%s&previous=%s".formatted(container, previous);
+        String query =
+                "/log?tailLines=3000&container=%s&previous=%s".formatted(container, previous);
         return ok(send("GET", podPath(pod) + query, "json", ""));
     }
 

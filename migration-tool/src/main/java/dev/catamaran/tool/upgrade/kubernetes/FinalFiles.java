@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.file.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,6 +86,27 @@ final class FinalFiles {
                                         .formatted(
                                                 new ObjectNames(workload.name()).data(),
                                                 Workload.DATA));
+    }
+
+    /**
+     * Helm restores the probes that a chart declares, and Nacos 3.x fails those of older charts.
+     */
+    static Optional<String> probeWarning(Workload before, JsonNode upgraded) {
+        return isOfHelm(before.json())
+                        && probesOldRoute(before)
+                        && !probesOldRoute(new Workload(upgraded, before.container()))
+                ? Optional.of(
+                        "Change the chart before the next helm upgrade, which would restore probes"
+                                + " that Nacos 3.x fails. In its probes, "
+                                + ServerApi.healthPathAdvice()
+                                + ", or move to chart 1.0.0 of nacos-k8s.")
+                : Optional.empty();
+    }
+
+    private static boolean probesOldRoute(Workload workload) {
+        return PodTemplates.PROBES.stream()
+                .map(probe -> workload.nacos().path(probe).toString())
+                .anyMatch(probe -> !probe.equals(ServerApi.healthPathOn3x(probe)));
     }
 
     static boolean isOfHelm(JsonNode statefulSet) {

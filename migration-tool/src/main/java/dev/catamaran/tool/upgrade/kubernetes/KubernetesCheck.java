@@ -4,6 +4,8 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.catamaran.tool.upgrade.container.EarlierAttempt;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -85,7 +87,7 @@ final class KubernetesCheck {
                 staged ? cluster.running(Software.NACOS_1) : ofOperatorsTemplate(workload);
         for (String address : old) {
             log.accept("  checking " + address);
-            node(address);
+            node(address, new PodData(api, workspace, workload), accepted);
         }
         NextPodsCheck next = new NextPodsCheck(api, waiter, context, workload, machines);
         if (isLive && !oldPods.isEmpty()) {
@@ -138,15 +140,22 @@ final class KubernetesCheck {
             ReleaseImages releases = images.orElseThrow();
             String version = releases.schemaVersion();
             workspace.save(releases);
+            workspace.saved().saveLocales(next.locales());
             workspace.saveStatefulSet(next.templates().workload().json());
 
             Optional<String> seed =
                     workspace.saved().secretSeed(cluster.awaitsFirstNacos3(releases.target()));
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
                 ContainerSettings saved =
-                        node.getValue()
-                                .forRelease(releases.target(), seed, workload.mountPaths())
-                                .withLocale(next.locale());
+                        workspace
+                                .saved()
+                                .forImage(
+                                        node.getValue()
+                                                .forRelease(
+                                                        releases.target(),
+                                                        seed,
+                                                        workload.mountPaths()),
+                                        target.nacos2Image());
                 saved.mountedFilesNote(workload.mountPaths()).ifPresent(notes::add);
                 workspace.saved().save(Kubernetes.pod(node.getKey()), saved);
             }
@@ -226,7 +235,8 @@ final class KubernetesCheck {
         }
     }
 
-    private void node(String address) throws IOException, InterruptedException {
+    private void node(String address, PodData data, Set<String> accepted)
+            throws IOException, InterruptedException {
         Pod pod =
                 api.find(Kind.POD, Kubernetes.pod(address))
                         .map(Pod::new)
@@ -243,13 +253,28 @@ final class KubernetesCheck {
         machines.add(pod.node());
         oldPods.add(pod);
         try {
-            settings.put(
-                    address,
+            ContainerShell shell = api.shell(pod.name(), target.container());
+            ContainerSettings read =
                     ContainerSettings.read(
-                            api.shell(pod.name(), target.container()),
+                            shell,
                             pod.started(target.container()),
                             Member.parse(address).orElseThrow(),
-                            salt));
+                            salt);
+            settings.put(address, read);
+            String exec =
+                    "kubectl -n %s exec %s -c %s --"
+                            .formatted(target.namespace(), pod.name(), target.container());
+            findings.addAll(EarlierAttempt.find(address, read.process().version(), shell, exec));
+            if (!accepted.contains(EarlierAttempt.CHECK)
+                    && data.hasRestartedEmpty(Kubernetes.pod(address))) {
+                add(
+                        address,
+                        EarlierAttempt.CHECK,
+                        "the driver's claim has the data from an interrupted stop of this server,"
+                                + " which would replace what the server holds now",
+                        "to keep what it holds now, run: %s touch %s. To restore the saved data instead, give --accept %s"
+                                .formatted(exec, PodData.BACKED_UP, EarlierAttempt.CHECK));
+            }
         } catch (IOException e) {
             findings.add(ContainerSettings.unreadable(address, e));
         }

@@ -26,6 +26,9 @@ public record KubernetesInit(
         String nacos2Image,
         List<String> via)
         implements NewFile.Source {
+    /** Prints the major version, since the server's jar names its parts in plain text. */
+    static final String PRINT_CORE_JAR =
+            "grep -ao 'lib/nacos-core-[0-9][.]' %s/%s | head -n 1".formatted(HOME, ServerJar.PATH);
 
     @Override
     public Finding unreadable(IOException failure) {
@@ -82,13 +85,7 @@ public record KubernetesInit(
                             Workload.parseVariables(
                                     kubectl.exec(target, first, Workload.PRINT_VARIABLES)));
         }
-        // the jar names its parts in plain text
-        String jarPart =
-                kubectl.exec(
-                        target,
-                        first,
-                        "grep -ao 'lib/nacos-core-[0-9][.]' %s/%s | head -n 1"
-                                .formatted(HOME, ServerJar.PATH));
+        String jarPart = kubectl.exec(target, first, PRINT_CORE_JAR);
         if (jarPart.isBlank()) {
             findings.add(ContainerSettings.ownBuild("", "the container " + workload.container()));
             return "";

@@ -344,14 +344,10 @@ public final class KubernetesPlatform implements ServerControl {
                                 + e.getMessage());
             }
         }
+        Optional<String> running = swaps.releaseOf(pod);
         release(
                 with,
-                swaps.releaseOf(pod)
-                        .map(
-                                release ->
-                                        with.set()
-                                                .templates()
-                                                .release(with.settings(), image, release)),
+                running.isPresent() ? Optional.of(swaps.template(running.get())) : Optional.empty(),
                 swaps.secretName(),
                 image);
     }
@@ -360,19 +356,39 @@ public final class KubernetesPlatform implements ServerControl {
     private void release(
             Parts with, Optional<PodTemplates.WithSecret> template, String secretName, String image)
             throws IOException, InterruptedException {
+        if (template.isPresent()) {
+            for (String address : file.addresses()) {
+                waiter().untilReady(Kubernetes.pod(address));
+            }
+        }
         with.set().release(template.map(PodTemplates.WithSecret::template), with.pods().all());
         with.pods().signalPeerFinders("CONT");
         // a killed run may have left a pod out of the Services
         traffic().restrict(file.addresses().get(0), TrafficControl.Access.EVERYONE);
         if (template.isPresent()) {
+            JsonNode live = api().get(Kind.of(target), target.workload());
             Map<String, String> files =
                     FinalFiles.of(
-                            api().get(Kind.of(target), target.workload()),
+                            live,
                             with.workload().ownServices(api().list(Kind.SERVICE)),
                             Json.secret(secretName, template.get().secret()),
                             image);
             files.put(
                     FinalFiles.PATCH, FinalFiles.patch(with.workload(), template.get().template()));
+            FinalFiles.probeWarning(with.workload(), live)
+                    .ifPresent(
+                            warning ->
+                                    files.computeIfPresent(
+                                            FinalFiles.VALUES,
+                                            (name, values) -> "# " + warning + "\n" + values));
+            if (NacosOperator.made(with.workload())) {
+                files.put(
+                        NacosOperator.PATCH,
+                        NacosOperator.resourcePatch(
+                                with.workload(),
+                                template.get(),
+                                with.settings().nacos2().keySet()));
+            }
             for (Map.Entry<String, String> one : files.entrySet()) {
                 workspace.writeFinal(one.getKey(), one.getValue());
             }
@@ -387,6 +403,17 @@ public final class KubernetesPlatform implements ServerControl {
         return server == ServerRole.COMPANION
                 ? parts().helpers().logIfCompanionEnded(settings)
                 : parts().pods().logIfEnded(pod(request), container, settings.nacos2());
+    }
+
+    @Override
+    public List<String> probeProblems(String address) throws IOException, InterruptedException {
+        Pod pod = new Pod(api().get(Kind.POD, Kubernetes.pod(address)));
+        return pod.isReady() ? List.of() : List.of(pod.problem());
+    }
+
+    @Override
+    public Duration probeDelay(String address) throws IOException, InterruptedException {
+        return waiter().forPod(Kubernetes.pod(address), pod -> true).probeDelay();
     }
 
     @Override
@@ -432,14 +459,17 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
-        JsonNode strategy =
-                new Workload(api().get(Kind.of(target), target.workload()), "").strategy();
+        JsonNode live = api().get(Kind.of(target), target.workload());
+        JsonNode strategy = new Workload(live, "").strategy();
         String onDelete =
                 !target.isDeployment() && !strategy.equals(with.workload().strategy())
                         ? " The StatefulSet keeps updateStrategy OnDelete, since some pods differ"
                                 + " from its template. Delete them one at a time before you change"
                                 + " that."
                         : "";
+        if (upgraded && NacosOperator.made(with.workload())) {
+            return NacosOperator.advice(target) + onDelete;
+        }
         if (upgraded) {
             return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
                             .formatted(
@@ -451,6 +481,7 @@ public final class KubernetesPlatform implements ServerControl {
                                     FinalFiles.isOfHelm(with.workload().json())
                                             ? "values"
                                             : "manifest")
+                    + FinalFiles.probeWarning(with.workload(), live).map(" "::concat).orElse("")
                     + onDelete;
         }
         if (api().find(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())

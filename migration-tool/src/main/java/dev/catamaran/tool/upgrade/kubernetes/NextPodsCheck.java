@@ -32,7 +32,7 @@ final class NextPodsCheck {
     private final List<Finding> findings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private Workload workload;
-    private String locale = "C.UTF-8";
+    private final Map<String, String> locales = new TreeMap<>();
     private Map<String, String> imageVariables = Map.of();
 
     /** The machines are the nodes on which the servers run. */
@@ -58,9 +58,9 @@ final class NextPodsCheck {
         return new PodTemplates(workload, target, context.file().addresses());
     }
 
-    /** A UTF-8 locale of the target's image. */
-    String locale() {
-        return locale;
+    /** A UTF-8 locale of each Nacos image. */
+    Map<String, String> locales() {
+        return locales;
     }
 
     CheckResult result() {
@@ -185,9 +185,14 @@ final class NextPodsCheck {
                                         Workload.parseVariables(
                                                 api.shell(probe.name(), own)
                                                         .text(Workload.PRINT_VARIABLES));
-                                locale =
-                                        api.shell(probe.name(), "nacos-" + (images.size() - 1))
-                                                .utf8Locale();
+                                for (String image : images) {
+                                    locales.put(
+                                            image,
+                                            api.shell(
+                                                            probe.name(),
+                                                            "nacos-" + images.indexOf(image))
+                                                    .utf8Locale());
+                                }
                                 return Optional.of(helpers.releases(probe, images));
                             });
             ReleaseImages.require(releases.orElseThrow().target(), context.file().way());

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -71,6 +72,10 @@ record Pod(JsonNode json) {
                 && (isTerminated(container) || status(container).path("restartCount").asInt(0) > 0);
     }
 
+    boolean runs(String container) {
+        return status(container).path("state").has("running");
+    }
+
     boolean isTerminated(String container) {
         return status(container).path("state").has("terminated");
     }
@@ -99,8 +104,12 @@ record Pod(JsonNode json) {
                 .map(one -> one.at("/state/waiting"));
     }
 
-    /** Why it does not run, in the words of Kubernetes. */
+    /** Why it does not serve, in the words of Kubernetes. */
     String problem() {
+        if (isRunning() && !isReady()) {
+            return "it runs, but is not Ready. kubectl describe pod %s shows which probe fails"
+                    .formatted(name());
+        }
         String said =
                 Stream.concat(
                                 waiting(),
@@ -131,5 +140,23 @@ record Pod(JsonNode json) {
         return !isDeleted()
                 && !all.isEmpty()
                 && all.stream().noneMatch(one -> one.path("state").has("waiting"));
+    }
+
+    /** The longest time after its start for which the kubelet may not have probed it. */
+    Duration probeDelay() {
+        return Duration.ofSeconds(
+                Json.list(json, "/spec/containers").stream()
+                        .flatMap(
+                                one ->
+                                        Stream.of(
+                                                one.path("startupProbe"),
+                                                one.path("readinessProbe")))
+                        .mapToLong(
+                                probe ->
+                                        probe.path("initialDelaySeconds").asLong(0)
+                                                + probe.path("periodSeconds").asLong(0)
+                                                        * probe.path("successThreshold").asLong(1))
+                        .max()
+                        .orElse(0));
     }
 }

@@ -39,7 +39,7 @@ final class PodControl {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(140);
 
     /** Lists the unanswered connection attempts to a port. */
-    private static final String CONNECTING =
+    static final String CONNECTING =
             "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ':%04X 02 '; true";
 
     private final ApiClient api;
@@ -125,7 +125,7 @@ final class PodControl {
         for (Pod other : all()) {
             if (other.isNacos2() && !other.name().equals(name)) {
                 // the operator's probes may keep Services from a server that has passed its gate
-                waiter.forPod(other.name(), Pod::isReady);
+                waiter.untilReady(other.name());
             } else if (hasBecomeMember(other)) {
                 // it must not return as Nacos 1.x after FINALIZED
                 set.choose(other.name(), ChosenServer.CATAMARAN);
@@ -218,6 +218,7 @@ final class PodControl {
                 return pod;
             }
             set.use(template, secret);
+            NacosOperator.protectRaftData(api, pod, templates().workload());
             // only a Nacos 2.x server may still be running, and it needs time to leave
             api.delete(pod, pod.isNacos2() ? 10 : 1);
         }

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,17 +25,19 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     private static final String HAS_DATA = "/run/catamaran/has-data";
 
     /**
-     * tar ends with 1 when a file changed while it was read. The config cache is not needed, and
-     * the raft log repeats a whole service for each write, so it compresses well.
+     * The config cache is not needed, and the raft log repeats a whole service for each write, so
+     * it compresses well. Some builds of BusyBox have a tar without --exclude.
      */
-    private static final String PACK =
+    static final String PACK =
             "cd "
                     + DATA
-                    + " && { tar -cz -f - --exclude='./.catamaran-*' --exclude=./config-data"
-                    + " --exclude=./tenant-config-data . || [ $? = 1 ]; }";
+                    + " && files=$(find . -mindepth 1 -maxdepth 1 ! -name '.catamaran-*'"
+                    + " ! -name config-data ! -name tenant-config-data)"
+                    + " && set -f && IFS='\n' && "
+                    + ContainerShell.tar("-cz -f - ${files:-.}");
 
     /** Is missing in a container that has restarted since its backup, and so has lost its data. */
-    private static final String BACKED_UP = DATA + "/.catamaran-backed-up";
+    static final String BACKED_UP = DATA + "/.catamaran-backed-up";
 
     /** Long after the signal at which a server stops taking requests. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(8);
@@ -59,7 +62,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
      * Whether an interrupted stop has cost a single server its data, so that only the driver's copy
      * has it.
      */
-    private boolean hasRestartedEmpty(String pod) throws IOException, InterruptedException {
+    boolean hasRestartedEmpty(String pod) throws IOException, InterruptedException {
         return Files.exists(workspace.changedData(pod))
                 && Files.exists(workspace.runningData(pod))
                 && !api.shell(pod, workload.container())
@@ -139,11 +142,8 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
         while (failures < 3 && ticker.nowMs() - began < SHUTDOWN.toMillis()) {
             long now = ticker.nowMs();
             try {
-                save(
-                        pod,
-                        workload.container(),
-                        (copiedAt < 0 ? stop : "") + pack,
-                        workspace.changedData(pod));
+                api.shell(pod, workload.container())
+                        .saveWhole((copiedAt < 0 ? stop : "") + pack, workspace.changedData(pod));
                 copiedAt = now - began;
                 failures = 0;
             } catch (IOException ended) {
@@ -194,9 +194,6 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     /** Saves a script's output whole, or not at all. */
     void save(String pod, String container, String script, Path file)
             throws IOException, InterruptedException {
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
-        api.shell(pod, container).save(script, partial);
-        DurableFiles.sync(partial);
-        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        api.shell(pod, container).saveArchive(script, file);
     }
 }

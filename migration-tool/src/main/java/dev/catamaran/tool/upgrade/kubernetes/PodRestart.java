@@ -28,7 +28,7 @@ record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> 
     }
 
     void awaitStart(String name) throws IOException, InterruptedException {
-        waiter.forPod(name, Pod::isReady);
+        waiter.untilReady(name);
         signalPeerFinders(name, "CONT");
     }
 

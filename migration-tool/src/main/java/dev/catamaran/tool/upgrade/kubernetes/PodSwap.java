@@ -47,10 +47,14 @@ record PodSwap(
         return templates().names().settingsOf(templates().target().nacos2Image());
     }
 
+    PodTemplates.WithSecret template(String release) throws IOException {
+        String image = images.requireImageOf(release);
+        return templates()
+                .release(data.workspace().saved().forImage(settings, image), image, release);
+    }
+
     private Template of(String release) throws IOException {
-        return new Template(
-                templates().release(settings, images.requireImageOf(release), release),
-                secretName());
+        return new Template(template(release), secretName());
     }
 
     private Template earlier(Request request) throws IOException {
@@ -117,6 +121,7 @@ record PodSwap(
             if (template.made(pod)) {
                 return;
             }
+            NacosOperator.protectRaftData(set.api(), pod, templates().workload());
             set.use(template.pod(), template.secret());
             if (templates().target().isDeployment()) {
                 // until then, its ReplicaSet would make another pod of the old template

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.platform.Resources;
@@ -47,8 +48,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     private static final String SETTINGS_JSON = "SPRING_APPLICATION_JSON";
     private static final String SETTINGS = "/etc/catamaran-settings";
-    private static final List<String> PROBES =
-            List.of("startupProbe", "livenessProbe", "readinessProbe");
+    static final List<String> PROBES = List.of("startupProbe", "livenessProbe", "readinessProbe");
 
     /** What a helper pod needs of the template to be scheduled and to reach the database. */
     private static final List<String> SHARED_WITH_HELPERS =
@@ -147,10 +147,24 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         if (!NacosReleases.isNacos3(NacosReleases.version(release))) {
             return next;
         }
+        ObjectNode nacos = nacos(next.template());
         for (String probe : PROBES) {
-            if (nacos(next.template()).at("/" + probe + "/httpGet") instanceof ObjectNode call) {
+            if (nacos.at("/" + probe + "/httpGet") instanceof ObjectNode call) {
                 call.put("path", ServerApi.healthPathOn3x(Json.text(call, "/path")));
             }
+            HealthCommand.moveToNacos3(nacos.at("/" + probe + "/exec/command"));
+        }
+        if (!nacos.has("startupProbe")
+                && nacos.get("livenessProbe") instanceof ObjectNode liveness) {
+            // Nacos 3.x starts more slowly, and a delay that suited 2.x would have it killed
+            nacos.set(
+                    "startupProbe",
+                    liveness.deepCopy()
+                            .put("periodSeconds", 2)
+                            .put(
+                                    "failureThreshold",
+                                    300 + liveness.path("initialDelaySeconds").asInt(0) / 2)
+                            .without("initialDelaySeconds"));
         }
         return stamped(next.template(), next.secret());
     }
@@ -363,6 +377,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     private ObjectNode base() {
         ObjectNode template = (ObjectNode) workload.template().deepCopy();
         ObjectNode nacos = nacos(template);
+        NacosOperator.removeWrapperAndHook(nacos);
         Json.remove(nacos, "volumeMounts", workload::isPeerFinder);
         Json.remove(
                 template.withObject("/spec"),

@@ -51,4 +51,10 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
                 });
         return found[0];
     }
+
+    /** Waits until a pod is Ready. The initial delays of its probes extend the limit. */
+    void untilReady(String name) throws IOException, InterruptedException {
+        Duration delay = forPod(name, pod -> !pod.isDeleted()).probeDelay();
+        new Waiter(objects, limit.plus(delay), ticker).forPod(name, Pod::isReady);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
@@ -60,8 +61,12 @@ final class WorkloadFindings {
                     "operator",
                     "the workload belongs to the %s %s, whose operator would undo each step"
                             .formatted(Json.text(owner, "/kind"), Json.text(owner, "/name")),
-                    "scale the operator to 0, and remove metadata.ownerReferences of the"
-                            + " workload");
+                    ("scale the operator's Deployment to 0, and then run: kubectl -n %s patch %s %s"
+                         + " --type=merge -p '{\"metadata\":{\"ownerReferences\":null}}'")
+                            .formatted(
+                                    Json.text(metadata, "/namespace"),
+                                    workload.kind().resource,
+                                    workload.name()));
         }
         Stream.of(
                         metadata.path("labels").propertyNames().stream(),
@@ -132,11 +137,12 @@ final class WorkloadFindings {
                     "finish it, or undo it");
         }
         if (!workload.isSingleServer()
-                && workload.variable("EMBEDDED_STORAGE").equals("embedded")) {
+                && workload.variable("EMBEDDED_STORAGE").equals("embedded")
+                && !workload.variable("SPRING_DATASOURCE_PLATFORM").equalsIgnoreCase("mysql")) {
             add(
                     "embedded-storage",
                     "the cluster keeps its configuration in embedded Derby",
-                    "move it to MySQL first, with catamaran schema import-derby");
+                    UpgradePolicy.EMBEDDED_STORAGE.remedy());
         }
         // the current revision lags until the last pod is ready, which a chart may delay by minutes
         if (!Json.text(workload.strategy(), "/type").equals("OnDelete")
@@ -149,9 +155,8 @@ final class WorkloadFindings {
         unsupported(nacos.isMissingNode(), "has no container " + workload.container());
         unsupported(workload.name().length() > MAX_NAME, "has too long a name");
         unsupported(set.at("/spec/ordinals/start").asInt(0) != 0, "sets ordinals");
-        for (String key : List.of("command", "args")) {
-            unsupported(nacos.has(key), "sets " + key);
-        }
+        unsupported(nacos.has("command") && !NacosOperator.hasWrapper(nacos), "sets command");
+        unsupported(nacos.has("args"), "sets args");
         // the trial has a network of its own, but members would be called by their pods' names
         unsupported(
                 !workload.isSingleServer() && pod.path("hostNetwork").asBoolean(false),

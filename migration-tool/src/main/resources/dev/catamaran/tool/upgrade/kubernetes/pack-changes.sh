@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2086
 # Writes a tar of the data files that are newer than the file $1. That file is missing once the
 # container has restarted, and so has lost its data.
 set -e
@@ -6,6 +6,10 @@ set -e
 cd /home/nacos/data
 # some builds of tar refuse an empty list
 touch .copied
-find . -type f -newer "$1" ! -path '*config-data/*' >/tmp/catamaran-changes
-# tar ends with 1 when a file changed while it was read
-tar -c -f - -T /tmp/catamaran-changes || [ $? = 1 ]
+files=$(find . -type f -newer "$1" ! -path '*config-data/*')
+# some builds of BusyBox have a tar without -T, so each line becomes an argument
+set -f
+IFS='
+'
+# When a file changes, tar ends with 1. Only GNU tar has then finished the archive.
+tar -c -f - $files || { [ $? = 1 ] && tar --version | grep -q 'GNU tar'; }

@@ -10,13 +10,13 @@ is_chosen() {
     [ "$choice" = "$server" ]
 }
 
-is_alive() { [ -n "$group" ] && kill -s 0 -- "-$group" 2>/dev/null; }
+is_alive() { [ -n "$group" ] && kill -0 "-$group" 2>/dev/null; }
 
 stop() {
-    is_alive && kill -s TERM -- "-$group"
+    is_alive && kill -TERM "-$group"
     left=$((stop_seconds * 5))
     while is_alive; do
-        [ $((left -= 1)) -gt 0 ] || kill -s KILL -- "-$group"
+        [ $((left -= 1)) -gt 0 ] || kill -KILL "-$group"
         sleep 0.2
     done
     group=

@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -274,5 +276,63 @@ class ContainerSettingsTest {
                 (script, out) -> out.write(listed.replace(' ', '\n').getBytes(UTF_8));
         assertThat(container.read().withLocale(image.utf8Locale()).nacos2())
                 .containsEntry("LC_ALL", chosen);
+    }
+
+    @Test
+    void nacos3KeepsTheHealthRouteUnlessTheOperatorChoseTheRoutes() throws Exception {
+        container.version = "2.5.2";
+        assertThat(
+                        container
+                                .read()
+                                .forRelease("3.1.1", Optional.empty(), List.of())
+                                .nacos2()
+                                .get("SPRING_APPLICATION_JSON"))
+                .contains("exposure.include\":\"*\"");
+        container.options.removeIf(option -> option.contains("spring.config.name"));
+        assertThat(
+                        container
+                                .read()
+                                .forRelease("3.1.1", Optional.empty(), List.of())
+                                .nacos2()
+                                .get("SPRING_APPLICATION_JSON"))
+                .contains("exposure.include\":\"health\"");
+    }
+
+    @Test
+    void eachImageGetsItsOwnLocale(@TempDir Path folder) throws Exception {
+        SavedFiles saved = new SavedFiles(folder, "");
+        ContainerSettings settings = container.read();
+        assertThat(saved.forImage(settings, "centos")).isEqualTo(settings);
+        saved.saveLocales(Map.of("centos", "en_US.UTF-8", "alpine", "C.UTF-8"));
+        assertThat(saved.forImage(settings, "centos").nacos2())
+                .containsEntry("LC_ALL", "en_US.UTF-8");
+        assertThat(saved.forImage(settings, "alpine").nacos2()).containsEntry("LC_ALL", "C.UTF-8");
+    }
+
+    @Test
+    void aSecretThatMovesIntoAVariableIsNamed() throws Exception {
+        assertThat(container.read().secretVariablesNote().orElseThrow())
+                .contains("[NACOS_AUTH_IDENTITY_VALUE]");
+    }
+
+    @Test
+    void unknownVariablesAndBackupsStayPrivate(@TempDir Path folder) throws Exception {
+        ComposeChanges changes = new ComposeChanges();
+        changes.add(
+                "nacos",
+                "nacos:3",
+                Map.of(),
+                Map.of("DB_PW", "hidden"),
+                List.of(),
+                Optional.empty());
+        changes.write(new SavedFiles(folder, ""), "");
+        assertThat(folder.resolve("compose.changes.yaml"))
+                .content()
+                .contains("DB_PW")
+                .doesNotContain("hidden");
+        assertThat(
+                        Files.getPosixFilePermissions(
+                                SavedFiles.backup(folder, "a", ".tar").getParent()))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class RefusalsTest {
@@ -135,5 +136,39 @@ class RefusalsTest {
                                                                 "file", FILE.replace(sound, wrong)))
                                         .isInstanceOf(InvalidFileException.class)
                                         .hasMessageContaining(wrong.replaceFirst(".*: ", "")));
+    }
+
+    @Test
+    void theStatefulSetOfAStoppedOperatorIsTakenWithoutItsWrapperAndHook() throws Exception {
+        ArrayNode command =
+                server(set).putArray("command").add("sh").add("-c").add("./my-start.sh");
+        assertThat(findings()).extracting(Finding::check).containsExactly("unsupported");
+        command.set(
+                2,
+                """
+                for element in a b
+                do ping $element; done
+                echo "init success" && exec bin/docker-startup.sh\
+                """);
+        server(set)
+                .set(
+                        "lifecycle",
+                        yaml(
+                                "preStop: {exec: {command: [sh, -c, rm -rf"
+                                        + " /home/nacos/data/protocol/raft]}}"));
+        server(set).withArrayProperty("env").insert(0, yaml("{name: OWN, value: kept}"));
+        assertThat(findings()).isEmpty();
+
+        PodTemplates templates = Fixtures.templates(set);
+        PodTemplates.WithSecret next = templates.release(Fixtures.SETTINGS, "nacos:3.1.1", "3.1.1");
+        assertThat(next.template().toString()).doesNotContain("ping", "rm -rf");
+        JsonNode spec =
+                yaml(NacosOperator.resourcePatch(templates.workload(), next, Set.of()))
+                        .path("spec");
+        assertThat(Json.text(spec, "/image")).isEqualTo("nacos:3.1.1");
+        assertThat(spec.findValuesAsString("key")).hasSameElementsAs(next.secret().keySet());
+        assertThat(spec.toString())
+                .contains("kept")
+                .doesNotContain(Fixtures.TOKEN, "NACOS_SERVERS");
     }
 }

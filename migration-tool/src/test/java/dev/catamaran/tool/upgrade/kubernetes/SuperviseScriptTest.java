@@ -3,12 +3,14 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,10 +47,14 @@ class SuperviseScriptTest {
                         .replace("/home/nacos/data", data.toString())
                         .replace("/home/nacos/bin/docker-startup.sh", entry.toString());
         supervisor =
-                new ProcessBuilder("sh", "-c", script, "supervise", "nacos1", "1")
+                shell("-c", script, "supervise", "nacos1", "1")
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("log").toFile())
                         .start();
+    }
+
+    ProcessBuilder shell(String... arguments) {
+        return new ProcessBuilder(DockerEngine.join(List.of("sh"), arguments));
     }
 
     private void choose(String choice) throws IOException {
@@ -64,6 +70,9 @@ class SuperviseScriptTest {
 
     @AfterEach
     void end() {
+        if (supervisor == null) {
+            return;
+        }
         supervisor.descendants().forEach(ProcessHandle::destroyForcibly);
         supervisor.destroyForcibly();
     }

@@ -1,0 +1,77 @@
+package dev.catamaran.tool.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A server that answers the driver, while its platform's probe fails. */
+class ProbeGateTest {
+    private record Probed(SimulatedCluster cluster, long passesAtMs, Duration delay)
+            implements Platform, PlatformInspector {
+        @Override
+        public void run(CommandName name, String address)
+                throws StepFailedException, InterruptedException {
+            cluster.run(name, address);
+        }
+
+        @Override
+        public void run(CommandName name, String address, Step step)
+                throws StepFailedException, InterruptedException {
+            cluster.run(name, address, step);
+        }
+
+        @Override
+        public TrafficControl traffic() {
+            return cluster.traffic();
+        }
+
+        @Override
+        public List<String> probeProblems(String address) {
+            boolean open = cluster.restarts.access(address) == TrafficControl.Access.EVERYONE;
+            return open && cluster.nowMs() >= passesAtMs ? List.of() : List.of("not Ready");
+        }
+
+        @Override
+        public Duration probeDelay(String address) {
+            return delay;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, FAILED", "false, 0, UNDONE", "true, 30, UPGRADED", "false, 30, UPGRADED"})
+    void aProbeMustPassWithinItsInitialDelayAndTheStartLimit(
+            boolean single, int delayMinutes, Driver.Outcome expected) throws Exception {
+        Simulation run = single ? SwapTest.single(1) : SwapTest.cluster(1, "2.3.2", "2.5.1");
+        run.undoesHarm = true;
+        Observer observer = run.observer();
+        JobProgress plan =
+                new Admission(observer, Optional.empty(), false).upgrade(run.cluster, Set.of());
+        Platform platform =
+                new Probed(
+                        run.cluster,
+                        run.cluster.nowMs() + 30 * 60_000,
+                        Duration.ofMinutes(delayMinutes));
+        Driver.Options options =
+                new Driver.Options(
+                        Optional.empty(),
+                        false,
+                        false,
+                        preview -> true,
+                        "anna",
+                        "host",
+                        Set.of(),
+                        step -> true);
+
+        Driver.Result result = new Driver(observer, platform, run, plan, options).run();
+
+        assertThat(result.outcome()).as(result.message()).isEqualTo(expected);
+        assertThat(result.message().contains("not Ready")).isEqualTo(delayMinutes == 0);
+    }
+}
