@@ -11,9 +11,7 @@ import java.util.Set;
 /** Lists the points at which a run can fail, and injects a fault at one of them. */
 public final class Faults {
 
-    /**
-     * How many equal calls count as points while the driver polls or renews between two commands.
-     */
+    /** How many equal calls count as points while the driver polls or renews. */
     private static final int REPETITIONS = 2;
 
     public enum Kind {
@@ -47,6 +45,9 @@ public final class Faults {
     private String command = "check";
     private boolean betweenCommands;
     private String call = "";
+    private String lastKey = "";
+    private int polls;
+    private boolean paused;
     private boolean armed;
     private boolean struck;
     private boolean killed;
@@ -67,7 +68,10 @@ public final class Faults {
         requireAlive();
         String key = (betweenCommands ? "after " : "") + command + ": " + name;
         int count = counts.merge(key, 1, Integer::sum);
-        call = armed && !(betweenCommands && count > REPETITIONS) ? key + " #" + count : "";
+        polls = paused && key.equals(lastKey) ? polls + 1 : 0;
+        paused = false;
+        lastKey = key;
+        call = armed && (betweenCommands ? count : polls) <= REPETITIONS ? key + " #" + count : "";
         killIfPlanned(Kind.KILL_BEFORE);
         try {
             return body.make();
@@ -121,6 +125,11 @@ public final class Faults {
         if (killed) {
             throw new Simulation.Killed(call);
         }
+    }
+
+    synchronized void beforeClusterEvent(boolean isPause) {
+        requireAlive();
+        paused |= isPause;
     }
 
     synchronized void beginRun(boolean withFaults) {

@@ -182,8 +182,9 @@ public final class ScenarioRun {
         cluster = new SimulatedCluster(scenario.toString().hashCode(), file.addresses());
         file.companion().ifPresent(companion -> cluster.companion = companion.address());
         cluster.hasHooks = false;
+        cluster.dropsCalls = false;
         cluster.restarts.hasFilter = false;
-        cluster.hook = what -> faults.requireAlive();
+        cluster.hook = what -> faults.beforeClusterEvent(what.equals("pause"));
         cluster.machines.forEach(machine -> machine.version = scenario.from());
         if (scenario.way() != Way.STAGED) {
             cluster.swaps.begin(scenario.from());

@@ -107,6 +107,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     Machine leader;
     String companion = COMPANION;
     boolean hasHooks = true;
+    boolean dropsCalls = true;
     boolean companionRuns;
     boolean schemaApplied;
     boolean mayStopAll;
@@ -280,7 +281,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     Machine reach(String address) throws IOException {
         Machine machine = machine(address);
-        if (!answers(machine) || random.nextInt(200) == 0) {
+        if (!answers(machine) || (dropsCalls && random.nextInt(200) == 0)) {
             throw new IOException(address + " does not answer");
         }
         return machine;
