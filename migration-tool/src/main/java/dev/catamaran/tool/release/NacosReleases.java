@@ -3,6 +3,7 @@ package dev.catamaran.tool.release;
 import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +55,11 @@ public final class NacosReleases {
                 .orElseThrow(() -> new IllegalArgumentException(text + " is no Nacos version"));
     }
 
+    /** Asks a question about a version that a server reports; false if the text is none. */
+    public static boolean is(String text, Predicate<MemberVersion> question) {
+        return MemberVersion.parse(text).filter(question).isPresent();
+    }
+
     /** Whether the table has its minor release. Answers about any other are extrapolated. */
     public static boolean isListed(MemberVersion release) {
         return ALL.stream()
@@ -93,6 +99,11 @@ public final class NacosReleases {
     /** Whether a cluster of it keeps persistent records in JRaft, not in the 1.x raft. */
     public static boolean keepsRecordsInJRaft(MemberVersion release) {
         return since(release, "1.4.0");
+    }
+
+    /** Whether it starts on the 1.x raft, and changes to JRaft once its peers have reported. */
+    public static boolean changesRaftAfterStart(MemberVersion release) {
+        return between(release, "1.4.0", "2.0.0");
     }
 
     /** Whether it has the 1.x store beside the 2.x store. */
@@ -164,6 +175,14 @@ public final class NacosReleases {
     /** Whether it copies the configs of the default namespace to their new ID. */
     public static boolean migratesDefaultNamespace(MemberVersion release) {
         return between(release, "3.0.0", "3.3.0");
+    }
+
+    /**
+     * Whether only its v1 routes pass an ephemeral instance on to the responsible server. Measured
+     * on 3.0.3 and 3.1.1; 3.2 has no v1 routes.
+     */
+    public static boolean forwardsOnlyV1Writes(MemberVersion release) {
+        return isNacos3(release) && servesHttpClients(release);
     }
 
     /** Whether it serves 1.x clients without an adapter. */

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,9 @@ record Nacos1Return(Observer observer, TrafficControl traffic, ClientFence fence
     void run() throws StepFailedException, InterruptedException {
         boolean refuses =
                 !traffic.equals(TrafficControl.NONE)
-                        && observer.cluster().node(node).version().startsWith("1.4.")
+                        && NacosReleases.is(
+                                observer.cluster().node(node).version(),
+                                NacosReleases::changesRaftAfterStart)
                         && observer.retry(node + " to refuse writes", LIMIT, this::refuseWrites);
         fence.restrict(node, Access.PEERS);
         if (!refuses) {

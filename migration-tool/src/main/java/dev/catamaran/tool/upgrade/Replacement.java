@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -165,7 +166,10 @@ record Replacement(
     private void shortenRaftLogs(ClusterState cluster, String leaving)
             throws StepFailedException, InterruptedException {
         for (String server : cluster.runningBesides(Software.NACOS_1, leaving)) {
-            if (!cluster.node(server).version().startsWith("1.3.")) {
+            if (cluster.node(server)
+                    .release()
+                    .map(NacosReleases::keepsRecordsInJRaft)
+                    .orElse(true)) {
                 takeSnapshots(server, () -> Optional.of(server));
             }
         }

@@ -8,6 +8,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.CatalogJson.Host;
+import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -100,11 +101,13 @@ public record Instances(Transport transport, ServerKind kind) {
     }
 
     /**
-     * The v3 routes of Nacos 3.0 do not pass an ephemeral instance on to the server that is
+     * The v3 routes of Nacos 3.0 and 3.1 do not pass an ephemeral instance on to the server that is
      * responsible for it, and the others then never hear of it.
      */
     private boolean needsV1(InstanceRecord instance) {
-        return instance.ephemeral() && kind.isAtLeast(3, 0) && !kind.isAtLeast(3, 1);
+        return instance.ephemeral()
+                && kind.isV3()
+                && NacosReleases.is(kind.version(), NacosReleases::forwardsOnlyV1Writes);
     }
 
     public void register(InstanceRecord instance) throws IOException {

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.file;
 
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.UpgradePolicy;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,7 +20,13 @@ public enum Way {
         if (servers == 1) {
             return SINGLE;
         }
-        return version.startsWith("2.") || version.startsWith("3.") ? ROLLING : STAGED;
+        return NacosReleases.is(
+                        version,
+                        release ->
+                                UpgradePolicy.Method.of(false, release)
+                                        == UpgradePolicy.Method.ROLLING)
+                ? ROLLING
+                : STAGED;
     }
 
     /** Its value in the file. */

@@ -15,6 +15,7 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.Transport;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -115,7 +116,7 @@ record NodeReader(
             state = new ServerApi(anonymous::probe, ServerKind.ANY_WITH_V3).state();
         }
         known.set(
-                state.version().startsWith("3.")
+                NacosReleases.is(state.version(), NacosReleases::isNacos3)
                         ? new ServerKind(Generation.V3X, state.version())
                         : ServerKind.ANY_WITH_V1);
         return state;

@@ -9,6 +9,7 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,12 +141,10 @@ public record TrialStart(
     }
 
     private static ServerKind kind(LiveServer server) throws IOException {
-        boolean nacos3 =
-                new ServerApi(server::probe, ServerKind.ANY_WITH_V3)
-                        .state()
-                        .version()
-                        .startsWith("3.");
-        return nacos3 ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
+        String version = new ServerApi(server::probe, ServerKind.ANY_WITH_V3).state().version();
+        return NacosReleases.is(version, NacosReleases::isNacos3)
+                ? ServerKind.ANY_WITH_V3
+                : ServerKind.ANY_WITH_V1;
     }
 
     /** Publishes, reads and deletes a config, and checks that logins protect it. */

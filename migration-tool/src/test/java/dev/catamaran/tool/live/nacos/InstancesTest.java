@@ -14,7 +14,9 @@ class InstancesTest {
     @CsvSource({
         "3.0.3,true,/v1/ns/instance",
         "3.0.3,false,/v3/client/ns/instance",
-        "3.1.0,true,/v3/client/ns/instance"
+        "3.1.0,true,/v1/ns/instance",
+        "3.1.1,true,/v1/ns/instance",
+        "3.2.0,true,/v3/client/ns/instance"
     })
     void anEphemeralInstanceTakesARouteThatReachesItsResponsibleServer(
             String version, boolean ephemeral, String path) {
