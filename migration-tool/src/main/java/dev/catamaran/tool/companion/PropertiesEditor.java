@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,10 +18,8 @@ import java.util.stream.Collectors;
  * stay, and each change is marked and explained. Pure.
  *
  * @param reason why a key is added, changed or removed
- * @param resolve a value with its placeholders filled in, as the next server will
  */
-record PropertiesEditor(
-        Map<String, String> wanted, UnaryOperator<String> reason, BinaryOperator<String> resolve) {
+record PropertiesEditor(Map<String, String> wanted, UnaryOperator<String> reason) {
     private static final String MARK = "# catamaran: ";
 
     /** An odd number of backslashes continues a line, unless that is a comment. */
@@ -73,7 +70,7 @@ record PropertiesEditor(
      * key.
      */
     private boolean isAsWanted(String line, String key, String value) {
-        return resolve.apply(key, value).equals(wanted.getOrDefault(key, ""))
+        return value.equals(wanted.getOrDefault(key, ""))
                 && (value.isEmpty()
                         || (line.stripLeading().startsWith(key)
                                 && !line.matches("(?s).*[ \\t]\\R")));

@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.BinaryOperator;
-import java.util.regex.Pattern;
 
 /** Configures the Nacos that takes the place of a member, or of an earlier release. */
 public final class SuccessorSettings {
@@ -155,7 +153,6 @@ public final class SuccessorSettings {
         return notes;
     }
 
-    /** A placeholder stays, unless a script of the earlier release is what sets its variable. */
     private static byte[] edited(
             Path home, NacosProperties old, CompanionSettings derived, Map<String, String> wanted)
             throws IOException {
@@ -166,22 +163,10 @@ public final class SuccessorSettings {
                 scripts.append(Files.readString(script, ISO_8859_1));
             }
         }
-        Pattern variable = Pattern.compile("\\$\\{(\\w+)[:}]");
-        BinaryOperator<String> resolve =
-                (key, value) ->
-                        wanted.containsKey(key)
-                                        && !old.isOverridden(key)
-                                        && variable.matcher(value).find()
-                                        && variable.matcher(value)
-                                                .results()
-                                                .allMatch(
-                                                        name ->
-                                                                scripts.indexOf(name.group(1) + "=")
-                                                                        < 0)
-                                ? old.get(key).orElse("")
-                                : value;
-        return new PropertiesEditor(
-                        wanted, new ChangeReasons(derived.carried().fates())::of, resolve)
-                .edit(Files.readAllBytes(home.resolve("conf/application.properties")));
+        return new InPlaceSettings(old, scripts.toString())
+                .edit(
+                        Files.readAllBytes(home.resolve("conf/application.properties")),
+                        wanted,
+                        new ChangeReasons(derived.carried().fates())::of);
     }
 }

@@ -20,7 +20,7 @@ class PropertiesEditorTest {
                     "platform",
                     "mysql",
                     "password",
-                    "secret",
+                    "${PW}",
                     "added",
                     "a\\订");
 
@@ -56,9 +56,7 @@ class PropertiesEditorTest {
             added=a\\u005c\\u8ba2
             """;
 
-    private final PropertiesEditor editor =
-            new PropertiesEditor(
-                    WANTED, key -> "why " + key, (key, value) -> value.replace("${PW}", "secret"));
+    private final PropertiesEditor editor = new PropertiesEditor(WANTED, key -> "why " + key);
 
     @ParameterizedTest
     @CsvSource({"UTF-8, false", "UTF-8, true", "GBK, true"})
