@@ -34,7 +34,14 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
     /** Fills the data folder of another home. What that held is moved aside. */
     public String toHome(Path old, Path home, MemberVersion release) throws IOException, Refusal {
         Path incoming = home.resolve("data-incoming");
-        String done = fill(old, incoming, release);
+        String done;
+        try {
+            done = fill(old, incoming, release);
+        } catch (IOException e) {
+            // it may have filled the disk that the earlier release needs
+            HomeCopy.remove(incoming);
+            throw e;
+        }
         Path data = home.resolve("data");
         if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)) {
             Files.move(data, StoppedHome.unused(home, "data-"), StandardCopyOption.ATOMIC_MOVE);
@@ -71,6 +78,8 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
     /** Undoes {@link #inPlace}, and moves aside what the later release has written. */
     public static String back(Path data, String release) throws IOException {
         Path kept = kept(data, release);
+        // an unfinished copy may have filled the disk
+        HomeCopy.remove(data.resolve(RELEASES).resolve("incoming"));
         Path returning = kept.resolveSibling(kept.getFileName() + ".returning");
         if (Files.isDirectory(kept)) {
             moveAside(data, StoppedHome.unused(data.resolve(RELEASES), "undone-"));
@@ -82,7 +91,8 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
                 Files.delete(source);
             }
         }
-        return "%s has the files from before Nacos %s.".formatted(data, release);
+        return "%s has the files from before Nacos %s. What that wrote is in %s/undone-N."
+                .formatted(data, release, data.resolve(RELEASES));
     }
 
     /**

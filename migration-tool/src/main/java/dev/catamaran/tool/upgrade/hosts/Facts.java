@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What {@code node.sh} printed about a host, as lines of KEY=VALUE; the last of a key counts. */
+/** What the scripts printed about a host, as lines of KEY=VALUE; the last of a key counts. */
 record Facts(Map<String, String> values) {
 
     static Facts parse(String output) {
@@ -26,6 +26,8 @@ record Facts(Map<String, String> values) {
 
     /** Zero if the host did not tell. */
     int number(String key) {
-        return text(key).matches("\\d{1,9}") ? Integer.parseInt(text(key)) : 0;
+        return text(key).matches("\\d{1,18}")
+                ? (int) Math.min(Long.parseLong(text(key)), Integer.MAX_VALUE)
+                : 0;
     }
 }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One action of the host scripts, ready to be started over ssh. The scripts and their variables
@@ -27,7 +30,8 @@ record HostAction(List<String> command, byte[] script) {
         new TreeMap<>(variables)
                 .forEach((name, value) -> text.append(name + "=" + Bash.quoted(value) + "\n"));
         text.append("set -- " + Bash.line(action) + "\n");
-        byte[] script = (text + scripts()).getBytes(UTF_8);
+        byte[] script =
+                (text + scripts(variables.getOrDefault("layout", Hosts.IN_PLACE))).getBytes(UTF_8);
         // dd reads no byte beyond the script
         return new HostAction(
                 ssh.command(
@@ -38,11 +42,21 @@ record HostAction(List<String> command, byte[] script) {
     }
 
     /** The functions of all actions, and the call of the one that the arguments name. */
-    static String scripts() {
-        return Resources.text("hosts/node.sh")
-                + Resources.text("hosts/in-place.sh")
-                + Resources.text("hosts/cleanup.sh")
-                + "main \"$@\"\n";
+    static String scripts(String layout) {
+        return Stream.of(
+                        "node",
+                        "processes",
+                        "units",
+                        "facts",
+                        "prepare",
+                        "servers",
+                        "member",
+                        "logs",
+                        "release-files",
+                        "cleanup",
+                        layout)
+                .map(name -> Resources.text("hosts/" + name + ".sh"))
+                .collect(Collectors.joining("", "", "main \"$@\"\n"));
     }
 
     /** The script, followed by the action's own input. */

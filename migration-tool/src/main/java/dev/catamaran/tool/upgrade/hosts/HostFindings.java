@@ -20,6 +20,9 @@ final class HostFindings {
     /** What a freshly started Nacos 2.x occupies, as a companion or on trial. */
     private static final int NACOS2_MB = 800;
 
+    /** A usual limit of open files for Nacos. Losing a higher one does no harm. */
+    private static final int AMPLE_OPEN_FILES = 65_535;
+
     private static final Set<String> VOLATILE_FILESYSTEMS = Set.of("tmpfs", "ramfs");
 
     /** The parents of a process that nothing would start again. */
@@ -128,6 +131,57 @@ final class HostFindings {
         return all.findings.stream()
                 .filter(finding -> !accepted.contains(finding.check()))
                 .toList();
+    }
+
+    /** What the running server has and the next one would lose, unless the operator accepts it. */
+    static List<Finding> ofSuccessor(Host host, Facts facts, Set<String> accepted) {
+        HostFindings all = new HostFindings(host, facts);
+        if (facts.number("login-open-files")
+                < Math.min(facts.number("open-files"), AMPLE_OPEN_FILES)) {
+            all.add(
+                    "open-files",
+                    "Nacos may open %d files, and a server that this login starts only %d"
+                            .formatted(
+                                    facts.number("open-files"), facts.number("login-open-files")),
+                    "raise nofile for %s in /etc/security/limits.conf, allow sudo, or add --accept open-files"
+                            .formatted(host.user()));
+        }
+        if (!facts.text("foreign-files").isEmpty()) {
+            all.add(
+                    "file-owner",
+                    "%s would belong to %s afterwards, who can replace but not write them"
+                            .formatted(facts.text("foreign-files"), host.user()),
+                    "let that user write them, as through their group, or add --accept file-owner");
+        }
+        all.findings.removeIf(finding -> accepted.contains(finding.check()));
+        return all.findings;
+    }
+
+    /**
+     * The folders that an attempt has left after a return by hand, and that this one would take for
+     * its own.
+     *
+     * @param releases those that the node has yet to reach
+     * @param getsMember whether a member will replace its server first
+     */
+    static List<Finding> ofEarlierAttempt(
+            Host host, Facts facts, List<String> releases, boolean getsMember) {
+        List<String> folders = new ArrayList<>();
+        releases.forEach(release -> folders.add(facts.text("kept-nacos-" + release)));
+        if (getsMember) {
+            folders.add(facts.text("kept-nacos2"));
+            folders.add(facts.is("nacos2-data") ? host.nacos2() + "/data" : "");
+        }
+        folders.removeIf(String::isEmpty);
+        return folders.isEmpty()
+                ? List.of()
+                : List.of(
+                        new Finding(
+                                host.address(),
+                                "earlier-attempt",
+                                "an earlier attempt has left %s, with the data and settings of that day"
+                                        .formatted(String.join(" ", folders)),
+                                "move that away on the node; the running server does not use it"));
     }
 
     /** Why a reboot would start other servers than those that run. */
@@ -242,6 +296,13 @@ final class HostFindings {
                         "%s cannot write %s/data".formatted(host.user(), host.home()),
                         "give that user the folder");
             }
+        }
+        if (!facts.text("removed-program").isEmpty()) {
+            add(
+                    "java",
+                    "Nacos runs on %s, which has been removed, so no server could be started on it"
+                            .formatted(facts.text("removed-program")),
+                    "link that path to the updated Java, or restart Nacos on it first");
         }
         if (!facts.text("in-place-obstacle").isEmpty()) {
             add(

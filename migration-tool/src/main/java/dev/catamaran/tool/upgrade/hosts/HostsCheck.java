@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -140,7 +141,9 @@ record HostsCheck(
         try {
             Output output =
                     node.ask(
-                            Stream.concat(Stream.of("facts"), releases.stream())
+                            Stream.concat(
+                                            Stream.of("facts", "nacos2"),
+                                            releases.stream().map("nacos-"::concat))
                                     .toArray(String[]::new));
             facts = Facts.parse(output.out());
             NodeState state = cluster.node(address);
@@ -165,6 +168,14 @@ record HostsCheck(
                                         node.ask("settings", "--salt", salt, "--json"),
                                         NodeSettings.class));
                 findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
+                findings.addAll(HostFindings.ofSuccessor(node.host(), facts, accepted));
+                findings.addAll(
+                        HostFindings.ofEarlierAttempt(
+                                node.host(),
+                                facts,
+                                releases.stream().filter(state::runsBefore).toList(),
+                                node.file().hasMembers() && runsOldRelease));
+                tryUnit(node).ifPresent(findings::add);
                 boolean derby = Boolean.TRUE.equals(settings.get().derby());
                 if (settings.get().findings().isEmpty()) {
                     HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add);
@@ -185,6 +196,26 @@ record HostsCheck(
         return new NodeResult(node, facts, settings, findings, database);
     }
 
+    /** SELinux can deny a unit what it allows a login. */
+    private static Optional<Finding> tryUnit(RemoteHost node)
+            throws IOException, InterruptedException {
+        boolean inPlace = node.file().hosts().orElseThrow().inPlace();
+        if (node.host().unit().equals(Hosts.NONE) || (inPlace && !node.hasCompanion())) {
+            return Optional.empty();
+        }
+        Output output = node.ask("try-unit");
+        return output.exitCode() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                node.host().address(),
+                                "unit-start",
+                                "systemd was asked to run Catamaran from a unit, and "
+                                        + output.error(),
+                                "name a dir and a java that units may use, such as below /opt. With"
+                                        + " SELinux, ausearch -m avc shows what was denied"));
+    }
+
     /** One node at a time, since all try their rights in the same database. */
     private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts, String target)
             throws IOException, InterruptedException {
@@ -193,7 +224,9 @@ record HostsCheck(
         String to = "--to=" + NacosReleases.schemaVersion(NacosReleases.version(target));
         return SchemaAnswer.of(
                 node.host().address(),
-                inUse ? node.ask("schema-check", to) : node.ask("schema-check", to, "--digests"));
+                inUse
+                        ? node.ask("schema", "check", "--json", to)
+                        : node.ask("schema", "check", "--json", to, "--digests"));
     }
 
     static Finding unreachable(String address, String destination, Output output) {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
@@ -33,7 +34,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The platform {@code hosts}: each command is an action of {@code node.sh}, run over ssh. */
+/** The platform {@code hosts}: each call runs actions of the host scripts over ssh. */
 public final class HostsPlatform implements ServerControl {
 
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
@@ -61,12 +62,8 @@ public final class HostsPlatform implements ServerControl {
         return new PacketFilter(file, new HostNetworks(context.programs(), ssh(), hosts));
     }
 
-    /** Runs the action of {@code node.sh} that has the command's name. */
-    private void act(Request request, List<String> options, Input input)
+    private void act(Request request, Input input, List<String> action)
             throws StepFailedException, InterruptedException {
-        List<String> action =
-                new ArrayList<>(List.of(request.command().key(), request.from(), request.to()));
-        action.addAll(options);
         HostAction call = at(request.address()).call(action);
         Ssh.retry(
                 context.ticker(),
@@ -80,9 +77,36 @@ public final class HostsPlatform implements ServerControl {
                                         call.followedBy(input)));
     }
 
-    private void act(Request request, String option)
+    private void act(Request request, String... action)
             throws StepFailedException, InterruptedException {
-        act(request, List.of(option), Input.NONE);
+        act(request, Input.NONE, List.of(action));
+    }
+
+    private static List<String> join(List<String> first, List<String> rest) {
+        return Stream.concat(first.stream(), rest.stream()).toList();
+    }
+
+    /** Names a server's unit and files on the node. */
+    private static String name(Request request, ServerRole server) {
+        return switch (server) {
+            case NACOS1 -> "nacos1";
+            case MEMBER -> "catamaran";
+            case COMPANION -> "catamaran-companion";
+            case NACOS2 -> "nacos2";
+            case OLD, SAME -> "nacos-" + request.from();
+            case NEW -> "nacos-" + request.to();
+        };
+    }
+
+    /** The scripts have a start and a stop for each kind. */
+    private static String kind(ServerRole server) {
+        return switch (server) {
+            case NACOS1, OLD -> "earlier";
+            case NACOS2, NEW -> "later";
+            case MEMBER -> "member";
+            case COMPANION -> "companion";
+            case SAME -> "same";
+        };
     }
 
     private Path archive() {
@@ -115,19 +139,25 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
+    public Optional<String> savedRelease(String address) throws IOException, InterruptedException {
+        return Optional.of(Facts.parse(at(address).ask("saved-release").out()).text("release"));
+    }
+
+    @Override
     public void checkNode(Request request) throws StepFailedException, InterruptedException {
-        act(request, "");
+        act(request, "catamaran", "--version");
     }
 
     @Override
     public void dumpDatabase(Request request) throws StepFailedException, InterruptedException {
-        act(request, "");
+        act(request, "dump-database");
     }
 
     @Override
     public void applySchema(Request request, List<String> options)
             throws StepFailedException, InterruptedException {
-        act(request, options, Input.NONE);
+        String journal = at(request.address()).host().dir() + "/journal";
+        act(request, Input.NONE, join(List.of("schema", "apply", "--journal", journal), options));
     }
 
     @Override
@@ -135,38 +165,104 @@ public final class HostsPlatform implements ServerControl {
         Credentials admin = context.trial().admin();
         // on standard input, because arguments and files would show the password
         String login = admin.isNone() ? "" : admin.user() + "\n" + admin.password() + "\n";
+        String option = context.trial().comparesContent() ? "" : "--no-compare";
         act(
                 request,
-                List.of(context.trial().comparesContent() ? "" : "--no-compare"),
-                out -> out.write(login.getBytes(UTF_8)));
+                out -> out.write(login.getBytes(UTF_8)),
+                List.of("prove", Integer.toString(request.leastJava()), option));
+    }
+
+    @Override
+    public void proveMember(Request request) throws StepFailedException, InterruptedException {
+        act(request, "prove-member");
     }
 
     @Override
     public void backUp(Request request, ServerRole server)
             throws StepFailedException, InterruptedException {
-        act(request, "");
+        act(request, "back-up", name(request, server));
+    }
+
+    @Override
+    public void requireReplaceable(Request request, ServerRole later)
+            throws StepFailedException, InterruptedException {
+        act(request, "require-replaceable", name(request, later));
     }
 
     @Override
     public void stop(Request request, ServerRole server)
             throws StepFailedException, InterruptedException {
-        act(request, "");
+        act(request, "stop-" + kind(server), name(request, server));
+    }
+
+    @Override
+    public void start(Request request, ServerRole server, String variable)
+            throws StepFailedException, InterruptedException {
+        act(request, "start-" + kind(server), name(request, server), variable);
     }
 
     @Override
     public void changeData(
             Request request, DataChange change, List<String> options, Optional<Path> input)
             throws StepFailedException, InterruptedException {
-        // the start of the old release puts its files back
-        if (change != DataChange.PUT_BACK) {
-            act(request, List.of(""), Input.of(input));
+        Hosts.Host host = at(request.address()).host();
+        boolean hasTwoHomes =
+                change == DataChange.BACK_FROM_NACOS2
+                        || (change == DataChange.RETURN_DERBY && !hosts.inPlace());
+        List<String> verb =
+                change.verb(host.home(), hasTwoHomes ? List.of("--nacos", host.nacos2()) : options);
+        if (hosts.inPlace()) {
+            changeInPlace(request, change, verb, Input.of(input));
+            return;
+        }
+        switch (change) {
+            case REBUILD_LOGS ->
+                    act(
+                            request,
+                            "catamaran",
+                            "upgrade",
+                            "home",
+                            "for-nacos2",
+                            host.home(),
+                            "--nacos",
+                            host.nacos2(),
+                            "--address",
+                            host.address());
+            case SET_ASIDE ->
+                    act(
+                            request,
+                            Input.of(input),
+                            List.of(
+                                    "copy-home",
+                                    name(request, ServerRole.OLD),
+                                    name(request, ServerRole.NEW)));
+            case PUT_BACK -> {} // the old home was only read
+            default -> act(request, Input.of(input), join(List.of("catamaran"), verb));
         }
     }
 
-    @Override
-    public void start(Request request, ServerRole server, String variable)
+    /** In place, a release's programs and settings come and go with its data. */
+    private void changeInPlace(Request request, DataChange change, List<String> verb, Input input)
             throws StepFailedException, InterruptedException {
-        act(request, variable);
+        List<String> runner =
+                switch (change) {
+                    case PUT_BACK -> List.of("put-back", name(request, ServerRole.NEW));
+                    case BACK_FROM_NACOS2 -> List.of("put-back", name(request, ServerRole.NACOS2));
+                    default -> List.of("catamaran");
+                };
+        act(request, input, join(runner, verb));
+        if (change == DataChange.SET_ASIDE || change == DataChange.REBUILD_LOGS) {
+            act(
+                    request,
+                    "install-release",
+                    name(
+                            request,
+                            change == DataChange.SET_ASIDE ? ServerRole.NEW : ServerRole.NACOS2),
+                    Integer.toString(request.leastJava()),
+                    at(request.address()).isStandalone()
+                            ? "-Dnacos.server.ip=" + SuccessorSettings.STANDALONE_IP
+                            : "");
+        }
     }
 
     @Override
@@ -186,18 +282,10 @@ public final class HostsPlatform implements ServerControl {
     @Override
     public Optional<String> logIfEnded(Request request, ServerRole server)
             throws IOException, InterruptedException {
-        String name =
-                switch (server) {
-                    case MEMBER -> "catamaran";
-                    case COMPANION -> "catamaran-companion";
-                    case NACOS2 -> "nacos2";
-                    case SAME -> "restarted";
-                    case NEW -> "nacos-" + request.to();
-                    case NACOS1, OLD -> "";
-                };
-        if (name.isEmpty()) {
+        if (server == ServerRole.NACOS1 || server == ServerRole.OLD) {
             return Optional.empty();
         }
+        String name = server == ServerRole.SAME ? "restarted" : name(request, server);
         HostAction call = at(request.address()).call(List.of("log-if-ended", name));
         String[] parts =
                 call.run(context.programs(), Input.NONE, QUESTION_LIMIT)
@@ -247,46 +335,24 @@ public final class HostsPlatform implements ServerControl {
                         + " has left on the nodes.");
         if (hosts.inPlace()) {
             left.add(
-                    "The home stays %s. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'."
+                    "The home stays %s. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'. Where a secret had to be added to that file, only its owner and group can read it now."
                             .formatted(each(Hosts.Host::home), each(Hosts.Host::dir)));
             return left;
         }
-        if (!file.hasMembers()) {
-            left.add(
-                    "The target is unpacked in %s, for the Java in %s. The old release stays in %s, with its data as of its stop."
-                            .formatted(
-                                    each(Hosts.Host::nacos2),
-                                    each(Hosts.Host::java),
-                                    each(Hosts.Host::home)));
-            left.add(
-                    hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))
-                            ? "Each later release has a unit nacos-VERSION."
-                            : "Without a unit, the new server does not start at boot. Replace any"
-                                    + " boot script with one that exports that JAVA_HOME and the"
-                                    + " variables of conf/catamaran.env, and runs the new"
-                                    + " bin/startup.sh with the same -m.");
-            return left;
-        }
         left.add(
-                "Nacos 2.x is unpacked in %s, for the Java in %s. Nacos 1.x stays in %s."
+                "The target is unpacked in %s, for the Java in %s. The old release stays in %s."
                         .formatted(
                                 each(Hosts.Host::nacos2),
                                 each(Hosts.Host::java),
                                 each(Hosts.Host::home)));
-        if (hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))) {
-            left.add(
-                    "The servers have the units catamaran, catamaran-companion and nacos2, and Nacos 1.x has %s."
-                            .formatted(each(Hosts.Host::unit)));
-        } else if (upgraded) {
-            left.add(
-                    "Without a unit, Nacos 2.x does not start at boot. Replace any boot script of"
-                            + " Nacos 1.x with one that exports that JAVA_HOME and the variables of"
-                            + " conf/catamaran.env, and runs the new bin/startup.sh.");
-        } else {
-            left.add(
-                    "Without a unit, no member starts at boot. A boot script of Nacos 1.x must not"
-                            + " run on a node that has a member.");
-        }
+        left.add(
+                hosts.machines().stream().noneMatch(host -> host.unit().equals(Hosts.NONE))
+                        ? "Each new server has a unit of its own, which systemctl list-units 'nacos*' 'catamaran*' shows. The old Nacos has %s."
+                                .formatted(each(Hosts.Host::unit))
+                        : "Without a unit, no new server starts at boot, and the old boot script"
+                              + " must not run on a node that has one. For the target, export that"
+                              + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
+                              + " new bin/startup.sh with the same -m.");
         return left;
     }
 
@@ -296,7 +362,8 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public Set<String> databaseDigests() throws IOException, InterruptedException {
-        return SchemaAnswer.digests(at(file.addresses().get(0)).ask("schema-check", "--digests"));
+        return SchemaAnswer.digests(
+                at(file.addresses().get(0)).ask("schema", "check", "--json", "--digests"));
     }
 
     @Override
@@ -306,7 +373,7 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public void requireWayBack(String release) throws IOException, InterruptedException {
-        Output output = at(file.addresses().get(0)).ask("way-back", release);
+        Output output = at(file.addresses().get(0)).ask("way-back", "nacos-" + release);
         if (output.exitCode() != 0) {
             throw new IOException(output.error());
         }

@@ -4,7 +4,6 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
@@ -37,7 +36,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         variables.put("dir", host.dir());
         variables.put("nacos2", host.nacos2());
         variables.put("heap", Integer.toString(host.heapMb()));
-        variables.put("mode", file.way() == Way.SINGLE ? "standalone" : "cluster");
+        variables.put("mode", isStandalone() ? "standalone" : "cluster");
         variables.put("layout", hosts.inPlace() ? Hosts.IN_PLACE : Hosts.SEPARATE);
         variables.put("suffix", sharesHost ? "-" + port : "");
         return HostAction.of(ssh, host.ssh(), variables, action);
@@ -66,6 +65,10 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         return saved;
     }
 
+    boolean isStandalone() {
+        return file.nodes().size() == 1;
+    }
+
     boolean hasCompanion() {
         return file.companion()
                 .flatMap(companion -> file.hosts().orElseThrow().at(companion.address()))
@@ -78,7 +81,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
             throws IOException, InterruptedException {
         if (HostFindings.copiesJava(host) && facts.number("java") < HostFindings.LEAST_JAVA) {
             Bundle java = Bundle.ofJava();
-            copy("java", java.stamp(), java::writeTar, log);
+            copy("java", java.stamp(), java::writeTar, log, host.java());
         }
         Bundle catamaran = Bundle.ofCatamaran();
         String stamp = catamaran.stamp();
@@ -86,13 +89,13 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         if (!stamp.equals(facts.text("stamp-catamaran"))
                 && !facts.is("runs-catamaran")
                 && !companionRuns) {
-            copy("catamaran", stamp, catamaran::writeTar, log);
+            copy("catamaran", stamp, catamaran::writeTar, log, host.dir() + "/catamaran");
         }
         stamp = stamp(nacos2Archive);
         if (!stamp.equals(facts.text("stamp-nacos2"))
                 && !facts.is("nacos2-data")
                 && !companionRuns) {
-            copy("nacos2", stamp, out -> Files.copy(nacos2Archive, out), log);
+            copy("nacos", stamp, out -> Files.copy(nacos2Archive, out), log, host.nacos2());
         }
     }
 
@@ -100,8 +103,14 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     void installHop(Facts facts, String release, Path archive, Consumer<String> log)
             throws IOException, InterruptedException {
         String stamp = stamp(archive);
-        if (!stamp.equals(facts.text("stamp-" + release)) && !facts.is("data-" + release)) {
-            copy("nacos-" + release, stamp, out -> Files.copy(archive, out), log);
+        if (!stamp.equals(facts.text("stamp-nacos-" + release))
+                && !facts.is("data-nacos-" + release)) {
+            copy(
+                    "nacos",
+                    stamp,
+                    out -> Files.copy(archive, out),
+                    log,
+                    host.dir() + "/nacos-" + release);
         }
     }
 
@@ -109,11 +118,16 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         return new Bundle(new TreeMap<>(Map.of("", archive))).stamp();
     }
 
-    private void copy(String what, String stamp, CommandProcess.Input archive, Consumer<String> log)
+    private void copy(
+            String what,
+            String stamp,
+            CommandProcess.Input archive,
+            Consumer<String> log,
+            String folder)
             throws IOException, InterruptedException {
-        log.accept("  copying %s to %s".formatted(what, host.ssh()));
+        log.accept("  copying %s to %s:%s".formatted(what, host.ssh(), folder));
         Output output =
-                call(List.of("install-" + what, stamp))
+                call(List.of("install-" + what, stamp, folder))
                         .runWithRetry(programs, archive, file.times().command());
         if (output.exitCode() != 0) {
             throw new IOException(

@@ -49,34 +49,47 @@ public final class CommandTranslator implements Platform {
     public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
         try {
-            translate(new Request(name, address, step.from(), step.to()));
+            translate(new Request(name, address, step.from(), step.to()), step.kind());
         } catch (IOException e) {
             throw new StepFailedException(
                     "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
         }
     }
 
-    private void translate(Request request)
+    private void translate(Request request, Step.Kind step)
             throws IOException, StepFailedException, InterruptedException {
+        boolean staged = context.file().hasMembers();
         switch (request.command()) {
             case CHECK_NODE -> control.checkNode(request);
             case BACKUP_DATABASE -> control.dumpDatabase(request);
             case SCHEMA -> applySchema(request);
-            case PROVE_NACOS2 -> control.prove(request);
-            case BACKUP_RUNNING ->
-                    control.backUp(
-                            request,
-                            context.file().hasMembers() ? ServerRole.NACOS1 : ServerRole.OLD);
+            case PROVE_NACOS2 -> {
+                control.prove(request);
+                if (staged) {
+                    control.proveMember(request);
+                }
+            }
+            case BACKUP_RUNNING -> {
+                control.backUp(request, staged ? ServerRole.NACOS1 : ServerRole.OLD);
+                control.requireReplaceable(request, staged ? ServerRole.NACOS2 : ServerRole.NEW);
+            }
             case STOP_NACOS1 -> control.stop(request, ServerRole.NACOS1);
-            case STOP_CATAMARAN -> control.stop(request, ServerRole.MEMBER);
+            case STOP_CATAMARAN -> {
+                if (step == Step.Kind.NACOS2) {
+                    control.requireReplaceable(request, ServerRole.NACOS2);
+                }
+                control.stop(request, ServerRole.MEMBER);
+            }
             case STOP_NACOS2 -> control.stop(request, ServerRole.NACOS2);
             case STOP_OLD -> control.stop(request, ServerRole.OLD);
             case STOP_NEW -> control.stop(request, ServerRole.NEW);
             case STOP_SAME -> control.stop(request, ServerRole.SAME);
             case PREPARE_CATAMARAN -> {
                 // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
-                if (control.savedSettings(request.address()).stream()
-                        .allMatch(old -> old.version().startsWith("1.3."))) {
+                if (control.savedRelease(request.address())
+                        .flatMap(MemberVersion::parse)
+                        .map(NacosReleases::keepsRecordsOnlyInMemory)
+                        .orElse(true)) {
                     change(request, DataChange.FOR_CATAMARAN);
                 }
             }
@@ -155,9 +168,7 @@ public final class CommandTranslator implements Platform {
         // such a server would expire live instances while it starts, although the checks are paused
         boolean ignoresPause =
                 context.file().way() != Way.SINGLE
-                        && MemberVersion.parse(request.from())
-                                .filter(NacosReleases::ignoresStoredSwitches)
-                                .isPresent();
+                        && NacosReleases.is(request.from(), NacosReleases::ignoresStoredSwitches);
         control.start(request, server, ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : "");
         started.put(request.command() + " " + request.address(), new Start(request, server));
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.platform;
 
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 
 /**
@@ -9,4 +10,12 @@ import dev.catamaran.tool.upgrade.file.CommandName;
  * @param from the earlier release, by which a platform finds its image or folder; may be empty
  * @param to the same for the later release
  */
-public record Request(CommandName command, String address, String from, String to) {}
+public record Request(CommandName command, String address, String from, String to) {
+
+    /**
+     * The oldest Java that runs the later release. No release is named where 2.x follows a member.
+     */
+    public int leastJava() {
+        return NacosReleases.is(to, NacosReleases::isNacos3) ? 17 : 8;
+    }
+}

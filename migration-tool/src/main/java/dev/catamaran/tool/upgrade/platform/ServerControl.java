@@ -23,6 +23,11 @@ public interface ServerControl extends PlatformInspector {
     /** The settings that the check has saved of a node, unless they are kept on that node. */
     Optional<ProcessSettings> savedSettings(String address) throws IOException;
 
+    /** The release that those settings were read from. */
+    default Optional<String> savedRelease(String address) throws IOException, InterruptedException {
+        return savedSettings(address).map(ProcessSettings::version);
+    }
+
     /** Fails unless Catamaran runs on the node. */
     default void checkNode(Request request)
             throws IOException, StepFailedException, InterruptedException {}
@@ -36,6 +41,13 @@ public interface ServerControl extends PlatformInspector {
 
     /** Starts the target with the node's settings, apart from the cluster, and tests it. */
     void prove(Request request) throws IOException, StepFailedException, InterruptedException;
+
+    /** Starts a member apart from the cluster, where its start script is made on the node. */
+    default void proveMember(Request request) throws StepFailedException, InterruptedException {}
+
+    /** Just before a stop: fails if the node could not take the later server, or not undo that. */
+    default void requireReplaceable(Request request, ServerRole later)
+            throws StepFailedException, InterruptedException {}
 
     /** Backs up a server that is about to be stopped. */
     void backUp(Request request, ServerRole server)

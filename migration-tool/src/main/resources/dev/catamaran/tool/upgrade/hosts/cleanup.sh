@@ -1,5 +1,4 @@
-# Finds and removes what an upgrade has left on a node. It follows node.sh.
-#
+# Finds and removes what an upgrade has left on a node.
 # shellcheck shell=bash disable=SC2154,SC2016
 
 # Prints the kind and the path of each file that may be left. It runs as the servers' user, and names
@@ -42,7 +41,7 @@ leftovers() {
     [ -n "$(pids_of nacos1; pids_of nacos2)" ] || fail "no Nacos runs in $home or $nacos2, so what it needs is unknown"
     [ -z "$(pids_of catamaran)" ] || fail "a member runs in $home. Finish the upgrade or roll it back, or stop a stray member"
     text=$(references)
-    states=$(boot)
+    states=$(unit_states)
     while IFS='= ' read -r name _ use; do
         name=${name#unit.}
         if [ "$name" != "${unit%.service}" ] && is_own_unit "$name"; then
@@ -86,12 +85,12 @@ remove_tree() {
         fail "$user cannot remove $1"
 }
 
-# way_back RELEASE: fails if a cleanup has removed what a single server needs to return from it.
-way_back() {
-    local needed=$dir/nacos1
-    ! is_in_place || needed=$dir/before-$1
-    as_user test -d "$needed" || { ! is_in_place && [ "$unit" != none ]; } || { is_in_place && has_stub; } ||
-        fail "$needed is not there, so there is no release to return to. Install the old one anew, and use catamaran migrate"
-    as_user test -d "$dir/catamaran" ||
+require_kept() {
+    as_user test -d "$1" ||
+        fail "$1 is not there, so there is no release to return to. Install the old one anew, and use catamaran migrate"
+}
+
+require_programs() {
+    as_user test -x "$dir/catamaran/bin/catamaran" ||
         fail "$dir has been cleaned up. Run catamaran upgrade check first, which copies the programs again; its finding no-way does not matter"
 }

@@ -369,7 +369,7 @@ script-refuses=1
                         new Ssh(Optional.empty()),
                         "nobody",
                         Map.of("dir", dir, "user", System.getProperty("user.name")),
-                        List.of("install-catamaran", "a stamp"));
+                        List.of("install-catamaran", "a stamp", dir + "/catamaran"));
         HostAction local =
                 new HostAction(
                         List.of("sh", "-c", call.command().get(call.command().size() - 1)),

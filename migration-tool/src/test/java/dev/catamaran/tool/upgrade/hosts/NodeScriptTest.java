@@ -2,9 +2,12 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.tool.upgrade.container.ContainerLog;
+import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,9 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs {@code node.sh} as an unprivileged user with umask 077, over stand-ins for sudo and
+ * Runs the host scripts as an unprivileged user with umask 077, over stand-ins for sudo and
  * systemctl.
  */
 class NodeScriptTest {
@@ -50,14 +54,24 @@ class NodeScriptTest {
 
     private static final String UNITS = "etc/systemd/system/";
 
+    /** CI names bash 4.4, and the scenarios use the system's bash too. */
+    private static final String BASH = System.getenv().getOrDefault("TEST_BASH", "bash");
+
+    private static final String INSTALL = "install-release nacos-2.5.1 8 ''";
+
+    private static final Hosts.Host HOST =
+            new Hosts.Host("a:8848", "a", "/a", "nacos", "none", "/j", "/d", "/n", 64);
+
     @TempDir Path root;
 
     @BeforeEach
     void install() throws Exception {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
-        Files.setPosixFilePermissions(
-                Files.writeString(root.resolve("scripts"), HostAction.scripts()),
-                PosixFilePermissions.fromString("rw-r--r--"));
+        for (String layout : List.of("in-place", "separate")) {
+            Files.setPosixFilePermissions(
+                    Files.writeString(root.resolve(layout + ".sh"), HostAction.scripts(layout)),
+                    PosixFilePermissions.fromString("rw-r--r--"));
+        }
         prepare(
                 "mkdir -p nacos/conf upgrade/nacos1 etc/cron.d $units/a.wants; :"
                         + " >$units/nacos.service; systemctl enable nacos");
@@ -66,12 +80,11 @@ class NodeScriptTest {
     private CommandProcess.Output bash(String script) throws IOException, InterruptedException {
         String variables =
                 """
-                umask 077
+                umask 077; PATH=${BASH%/*}:$PATH
                 system_root=$PWD TMPDIR=$PWD units=$PWD/etc/systemd/system user=$(id -un) unit=nacos suffix= port=1
                 home=$PWD/nacos dir=$PWD/upgrade nacos2=$PWD/nacos-2 java=$PWD/java
                 """;
-        List<String> command =
-                new ArrayList<>(List.of("bash", "-c", variables + SYSTEMCTL + script));
+        List<String> command = new ArrayList<>(List.of(BASH, "-c", variables + SYSTEMCTL + script));
         if (System.getProperty("user.name").equals("root")) {
             command.addAll(
                     0, List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
@@ -88,18 +101,18 @@ class NodeScriptTest {
     }
 
     private static String action(String words) {
-        return "(set -- " + words + "; . ./scripts)";
+        return "(set -- " + words + "; . ./${layout:-separate}.sh)";
     }
 
     @Test
     void aLinkedUnitSurvivesItsStopAndIsEnabledAgain() throws Exception {
         prepare("mv $units/nacos.service nacos; ln -s $home/nacos.service $units");
         for (int repeat = 0; repeat < 2; repeat++) {
-            prepare(action("stop-nacos1"));
+            prepare(action("stop-earlier nacos1"));
             assertThat(root.resolve(UNITS + "nacos.service")).isSymbolicLink();
             assertThat(root.resolve(UNITS + "a.wants")).isEmptyDirectory();
         }
-        prepare(action("start-nacos1"));
+        prepare(action("start-earlier nacos1 ''"));
         assertThat(root.resolve(UNITS + "a.wants/nacos.service")).exists();
     }
 
@@ -111,7 +124,7 @@ class NodeScriptTest {
     })
     void noServerStopsUnlessItsUnitIsSeenToBeDisabled(String fault, String message)
             throws Exception {
-        CommandProcess.Output output = bash(fault + "; " + action("stop-nacos1"));
+        CommandProcess.Output output = bash(fault + "; " + action("stop-earlier nacos1"));
         assertThat(output.exitCode()).isOne();
         assertThat(output.error()).contains(message);
         assertThat(root.resolve("stops")).doesNotExist();
@@ -125,20 +138,25 @@ class NodeScriptTest {
         assertThat(bash(action("boot")).out())
                 .contains("unit.catamaran=enabled inactive", "unit.nacos=enabled");
         prepare("chmod 0 $units/catamaran.service");
-        assertThat(bash(action("stop-catamaran")).error())
+        assertThat(bash(action("stop-member")).error())
                 .contains("catamaran.service cannot be read");
         assertThat(bash(action("boot")).exitCode()).isOne();
     }
 
     @Test
     void aVariableReachesOneStartOfTheOperatorsUnit() throws Exception {
-        assertThat(bash(action("start-old 2.2.3 2.5.1 A=b")).out()).contains("Environment=A=b");
+        assertThat(bash(action("start-earlier nacos-2.2.3 A=b")).out()).contains("Environment=A=b");
         assertThat(root.resolve("run/systemd/system/nacos.service.d")).isEmptyDirectory();
     }
 
     @Test
     void aRepeatedActionWaitsForTheEarlierOne() throws Exception {
-        prepare("slow=0.2; " + action("stop-nacos1") + " & " + action("stop-nacos1") + "; wait");
+        prepare(
+                "slow=0.2; "
+                        + action("stop-earlier nacos1")
+                        + " & "
+                        + action("stop-earlier nacos1")
+                        + "; wait");
         assertThat(root.resolve("stops")).hasContent("begins\nends\n".repeat(4));
     }
 
@@ -158,7 +176,7 @@ class NodeScriptTest {
     void aCopiedJavaThatDoesNotRunIsNamedAtOnce() throws Exception {
         assertThat(
                         bash("mkdir bin; cp /bin/false bin/java; tar -c bin | "
-                                        + action("install-java stamp"))
+                                        + action("install-java stamp $java"))
                                 .error())
                 .contains("own Java does not run on this");
     }
@@ -166,7 +184,7 @@ class NodeScriptTest {
     @Test
     void rootFollowsNoLinkOfTheServersUser() throws Exception {
         prepare("mkdir -p closed/inside; chmod 0 closed; ln -s ../closed/inside upgrade/catamaran");
-        assertThat(bash(action("install-catamaran stamp")).error())
+        assertThat(bash(action("install-catamaran stamp $dir/catamaran")).error())
                 .contains("root follows no path");
         prepare("chmod 700 closed");
     }
@@ -205,7 +223,8 @@ class NodeScriptTest {
             END
             cat >upgrade/catamaran/bin/catamaran <<END
             #!/bin/bash
-            [ \\$1 != serve ] || exec $PWD/jdk/bin/java $PWD/server x /dev/null member dev.catamaran.server.boot.CatamaranServer $home
+            [ \\$1 != serve ] || { printf '%s\\n' "\\$@" >$PWD/arguments; cat $PWD/refusal && exit 2; echo catamaran ready; }
+            [ \\$1 != serve ] || exec $PWD/jdk/bin/java $PWD/server x /dev/null member dev.catamaran.server.boot.CatamaranServer \\$3
             [ \\$1 != companion ] || exec $PWD/jdk/bin/java $PWD/server x /dev/null "\\$@"
             END
             chmod 750 nacos/bin/startup.sh upgrade/catamaran/bin/catamaran; cp nacos/bin/startup.sh nacos-2/bin
@@ -221,8 +240,12 @@ class NodeScriptTest {
     /** Runs each action twice, as a resumed job may. */
     private void inPlace(String... actions) throws Exception {
         for (String one : actions) {
-            prepare(IN_PLACE + "set -e; " + (action(one + " 2.0.3 2.5.1 ''") + "\n").repeat(2));
+            prepare(IN_PLACE + "set -e; " + (action(one + " ''") + "\n").repeat(2));
         }
+    }
+
+    private void undo() throws Exception {
+        inPlace("stop-later nacos-2.5.1", "put-back nacos-2.5.1 upgrade", "start-earlier nacos1");
     }
 
     private void assertStarts(String... servers) {
@@ -237,7 +260,7 @@ class NodeScriptTest {
     private void startBareHome() throws Exception {
         prepare(BARE_HOME);
         assertStarts("old given");
-        inPlace("backup-running");
+        inPlace("back-up nacos1");
     }
 
     @Test
@@ -248,12 +271,12 @@ class NodeScriptTest {
                         + " %T@\\n"
                         + "' | sort";
         String before = bash(listing).out();
-        inPlace("stop-old", "prepare-new");
+        inPlace("stop-earlier", INSTALL);
         assertThat(bash("nacos/bin/startup.sh").error()).contains("is replacing this server");
-        inPlace("start-new");
+        inPlace("start-later nacos-2.5.1");
         assertStarts("old given", "new cluster");
         assertThat(root.resolve("etc/own.properties")).hasContent("new");
-        inPlace("stop-new", "start-old");
+        undo();
         assertStarts("old given", "new cluster", "old given");
         assertThat(bash(listing).out()).isEqualTo(before);
     }
@@ -261,20 +284,21 @@ class NodeScriptTest {
     @Test
     void theOperatorsScriptStartsOneMemberAndLaterTheTargetWithoutCatamaran() throws Exception {
         startBareHome();
-        inPlace("stop-nacos1", "start-catamaran");
+        inPlace("stop-earlier nacos1", "start-member");
         prepare("nacos/bin/startup.sh");
         assertThat(bash(IN_PLACE + action("leftovers")).exitCode()).isOne();
-        inPlace("stop-catamaran", "prepare-nacos2", "start-nacos2");
+        inPlace("stop-member", "install-release nacos2 8", "start-later nacos2");
         assertStarts("old given", "member", "new cluster");
 
-        prepare(IN_PLACE + action("way-back 2"));
+        prepare(IN_PLACE + action("way-back nacos2"));
         cleanUp(IN_PLACE, Set.of(Cleanup.Kind.PROGRAMS, Cleanup.Kind.SECRETS));
         assertThat(root.resolve("upgrade").toFile().list())
                 .containsOnly(".catamaran-dir", "backup", "before-2");
-        assertThat(bash(IN_PLACE + action("stop-nacos2")).error()).contains("has been cleaned up");
+        assertThat(bash(IN_PLACE + action("stop-later nacos2")).error())
+                .contains("has been cleaned up");
         cleanUp(IN_PLACE, Set.of(Cleanup.Kind.values()));
         assertThat(root.toFile().list()).doesNotContain("upgrade", "nacos-2");
-        assertThat(bash(IN_PLACE + action("way-back 2")).error())
+        assertThat(bash(IN_PLACE + action("way-back nacos2")).error())
                 .contains("no release to return to");
         prepare("env -u JAVA_HOME nacos/bin/startup.sh");
         assertStarts("old given", "member", "new cluster", "new cluster");
@@ -283,7 +307,7 @@ class NodeScriptTest {
     @Test
     void aCompanionWithoutAUnitComesBackWithItsMember() throws Exception {
         startBareHome();
-        inPlace("start-companion", "stop-nacos1", "start-catamaran");
+        inPlace("start-companion", "stop-earlier nacos1", "start-member");
         assertStarts("old given", "companion", "member");
         prepare(
                 "kill $(cat upgrade/*.pid); flock upgrade/member.lock true; : >starts;"
@@ -299,15 +323,15 @@ class NodeScriptTest {
     void theNextServersKeepTheUmaskAndFollowJavaHome() throws Exception {
         prepare(
                 "umask 022; "
-                        + BARE_HOME.replace("$3", "$3 $(umask)")
+                        + BARE_HOME.replace(" $3", " $3 $(umask)")
                         + "echo ' export JAVA_HOME=/System/Library/for-macos'"
                         + " >>nacos/bin/startup.sh");
         assertStarts("old given 0022");
-        inPlace("backup-running", "stop-old", "prepare-new", "start-new");
+        inPlace("back-up nacos1", "stop-earlier", INSTALL, "start-later nacos-2.5.1");
         assertThat(root.resolve("nacos/bin/startup.sh"))
                 .content()
                 .contains("JAVA_HOME=${JAVA_HOME:-");
-        inPlace("stop-new", "start-old");
+        undo();
         assertStarts("old given 0022", "new cluster 0022", "old given 0022");
     }
 
@@ -328,19 +352,16 @@ class NodeScriptTest {
     void aStartScriptThatWouldNotBringNacosBackIsReported() throws Exception {
         startBareHome();
         assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
-        prepare(IN_PLACE + action("stop-catamaran"));
+        prepare(IN_PLACE + action("stop-member"));
         assertThat(bash(IN_PLACE + action("boot")).out()).contains("script-refuses=1");
     }
 
     @Test
     void aFileThatCannotBeReplacedDoesNotKeepTheOldReleaseFromReturning() throws Exception {
         startBareHome();
-        inPlace("stop-old");
-        assertThat(
-                        bash(IN_PLACE + "chmod 500 etc; " + action("prepare-new 2.0.3 2.5.1"))
-                                .exitCode())
-                .isOne();
-        inPlace("stop-new", "start-old");
+        inPlace("stop-earlier");
+        assertThat(bash(IN_PLACE + "chmod 500 etc; " + action(INSTALL)).exitCode()).isOne();
+        undo();
         assertStarts("old given", "old given");
         assertThat(bash(IN_PLACE + action("facts") + "; chmod 700 etc").out())
                 .contains("cannot write " + root.toRealPath() + "/etc");
@@ -362,6 +383,197 @@ class NodeScriptTest {
         assertThat(root.resolve("upgrade/backup").toFile().list()).containsOnly("mine.sql");
         assertThat(root.resolve(UNITS + "a.wants").toFile().list()).containsOnly("nacos.service");
         assertThat(root.resolve(UNITS + "catamaran.service")).doesNotExist();
+    }
+
+    @Test
+    void ciRunsTheScriptsOnAnOldBash() throws Exception {
+        assumeTrue(Boolean.getBoolean("require.programs"));
+        assertThat(bash("bash -c 'echo $BASH_VERSION'").out()).as("TEST_BASH").startsWith("4.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"in-place", "separate"})
+    void nothingIsUsedThatCentOs7Lacks(String layout) {
+        assertThat(
+                        (HostAction.scripts(layout)
+                                        + Resources.text("traffic/filter.sh")
+                                        + Resources.text("traffic/timer.sh"))
+                                .lines())
+                .filteredOn(line -> !line.strip().startsWith("#"))
+                .allSatisfy(
+                        line ->
+                                assertThat(line)
+                                        .doesNotContainPattern(
+                                                "\\bsync |(local|declare|wait) -n|mapfile"
+                                                        + " -d|@[QEPAa]}")
+                                        .doesNotContainPattern(
+                                                "--(value|wait|pipe|collect|init-groups)\\b|env"
+                                                        + " -[CS]"));
+    }
+
+    @Test
+    void aMemberGetsItsUpstreamWithoutQuotes() throws Exception {
+        startBareHome();
+        inPlace("stop-earlier");
+        prepare(IN_PLACE + "companion=127.0.0.1:2; " + action("start-member"));
+        assertThat(Files.readAllLines(root.resolve("arguments")))
+                .endsWith("--set", "catamaran.config.upstream=http://127.0.0.1:2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"in-place", "separate"})
+    void theTrialOfAMemberLeavesNothingAndQuotesItsError(String layout) throws Exception {
+        startBareHome();
+        String trial = IN_PLACE + "layout=" + layout + "; " + action("prove-member");
+        prepare(trial);
+        assertThat(root.resolve("arguments")).content().contains("upgrade/trial/member/home");
+        assertThat(ProcessHandle.allProcesses())
+                .noneMatch(
+                        process ->
+                                process.info()
+                                        .commandLine()
+                                        .orElse("")
+                                        .contains(root + "/upgrade/trial"));
+        prepare("{ echo should be in KEY=VALUE format; echo 'Usage: serve'; seq 40; } >refusal");
+        CommandProcess.Output failed = bash(trial);
+        assertThat(failed.exitCode()).isOne();
+        assertThat(failed.err()).contains("should be in KEY=VALUE format");
+        assertThat(root.resolve("upgrade/trial")).isEmptyDirectory();
+    }
+
+    @Test
+    void filesOfAnEarlierAttemptAreFoundAndPreventAStop() throws Exception {
+        startBareHome();
+        inPlace("require-replaceable nacos-2.5.1");
+        prepare("mkdir -p nacos/data/catamaran-releases/before-2.5.1");
+        Facts facts = Facts.parse(bash(IN_PLACE + action("facts nacos-2.5.1")).out());
+        assertThat(HostFindings.ofEarlierAttempt(HOST, facts, List.of("2.5.1"), false))
+                .singleElement()
+                .asString()
+                .contains("catamaran-releases/before-2.5.1");
+        assertThat(HostFindings.ofEarlierAttempt(HOST, facts, List.of(), false)).isEmpty();
+        assertThat(bash(IN_PLACE + action("require-replaceable nacos-2.5.1")).error())
+                .contains("an earlier attempt has left");
+    }
+
+    @Test
+    void theCopiesOnOneDiskAreAddedUp() throws Exception {
+        startBareHome();
+        prepare(
+                "mkdir bin; echo 'echo disk 9 9 700 9% /' >bin/df; echo 'echo 200' >bin/du; chmod"
+                        + " +x bin/*");
+        assertThat(
+                        bash(IN_PLACE
+                                        + "PATH=$PWD/bin:$PATH; "
+                                        + action("require-replaceable nacos2"))
+                                .error())
+                .contains("has 700 MB free", "needs 750");
+    }
+
+    @Test
+    void aCopyThatRunsOutOfRoomIsRemoved() throws Exception {
+        startBareHome();
+        prepare("seq 100000 >nacos-2/target/nacos-server.jar");
+        inPlace("stop-earlier");
+        assertThat(bash(IN_PLACE + "ulimit -c 0 -f 100; " + action(INSTALL)).exitCode())
+                .isNotZero();
+        assertThat(root.resolve("nacos/target").toFile().list()).containsOnly("nacos-server.jar");
+        undo();
+        assertStarts("old given", "old given");
+    }
+
+    @Test
+    void aServerWhoseJavaIsGoneIsNotStopped() throws Exception {
+        startBareHome();
+        prepare("rm jdk/bin/java");
+        for (String refused : List.of("stop-same nacos-2.0.3", "require-replaceable nacos2")) {
+            assertThat(bash(IN_PLACE + action(refused)).error())
+                    .contains("jdk/bin/java, which has been removed");
+        }
+        assertThat(bash(IN_PLACE + action("facts")).out()).contains("pid=", "removed-program=/");
+    }
+
+    @Test
+    void aRestartWithoutAUnitObeysAnEditOfTheVariables() throws Exception {
+        prepare(BARE_HOME.replace(" $3", " $3 $ADDED"));
+        assertStarts("old given");
+        inPlace("back-up nacos1", "stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        prepare("echo ADDED=edit >>nacos/conf/catamaran.env");
+        inPlace("stop-same nacos-2.5.1", "start-same nacos-2.5.1");
+        assertStarts("old given", "new cluster", "new cluster edit");
+    }
+
+    @Test
+    void aLimitOfOpenFilesIsKeptOrItsLossIsFound() throws Exception {
+        prepare("ulimit -n 2000; " + BARE_HOME);
+        assertStarts("old given");
+        Facts facts = Facts.parse(bash(IN_PLACE + "ulimit -n 1000; " + action("facts")).out());
+        assertThat(HostFindings.ofSuccessor(HOST, facts, Set.of()))
+                .singleElement()
+                .asString()
+                .contains("may open 2000 files", "only 1000");
+        assertThat(HostFindings.ofSuccessor(HOST, facts, Set.of("open-files"))).isEmpty();
+        inPlace("back-up nacos1", "stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        assertThat(root.resolve("nacos/bin/startup.sh")).content().contains("ulimit -n 2000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rc-local, none", "registry, registry"})
+    void rcLocalIsNoUnitOfNacosEvenAsItsMainProcess(String cgroup, String unit) throws Exception {
+        assertThat(
+                        bash("sed() { echo "
+                                        + cgroup
+                                        + "; }; systemctl() { echo MainPID=1; }; "
+                                        + action("unit-of 1"))
+                                .out())
+                .isEqualTo(unit + "\n");
+    }
+
+    @Test
+    void aFileThatGainsASecretIsClosedToOthersUntilTheUndo() throws Exception {
+        startBareHome();
+        prepare(
+                "chmod 644 etc/own.properties; echo '# catamaran: a secret was added'"
+                        + " >>nacos-2/conf/application.properties");
+        inPlace("stop-earlier", INSTALL);
+        assertThat(bash("stat -c %a etc/own.properties").out()).isEqualTo("640\n");
+        undo();
+        assertThat(bash("stat -c %a etc/own.properties").out()).isEqualTo("644\n");
+    }
+
+    @Test
+    void filesKeepTheirOwnerAndExtendedAttributes() throws Exception {
+        assumeTrue(
+                System.getProperty("user.name").equals("root")
+                        && Files.getFileStore(root).supportsFileAttributeView("user"));
+        startBareHome();
+        Map<String, Integer> owners =
+                Map.of(
+                        "nacos/bin/startup.sh",
+                        1,
+                        "etc/own.properties",
+                        1,
+                        "nacos/target/nacos-server.jar",
+                        65534);
+        for (Map.Entry<String, Integer> owner : owners.entrySet()) {
+            Path file = root.resolve(owner.getKey());
+            Files.setAttribute(file, "unix:mode", 0770);
+            Files.setAttribute(file, "unix:uid", owner.getValue());
+            Files.setAttribute(file, "user:label", new byte[] {7});
+        }
+        inPlace("stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        assertAttributes(owners);
+        undo();
+        assertAttributes(owners);
+        assertStarts("old given", "new cluster", "old given");
+    }
+
+    private void assertAttributes(Map<String, Integer> owners) throws IOException {
+        for (Map.Entry<String, Integer> owner : owners.entrySet()) {
+            Path file = root.resolve(owner.getKey());
+            assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(owner.getValue());
+            assertThat((byte[]) Files.getAttribute(file, "user:label")).containsExactly(7);
+        }
     }
 
     private void cleanUp(String variables, Set<Cleanup.Kind> kinds) throws Exception {

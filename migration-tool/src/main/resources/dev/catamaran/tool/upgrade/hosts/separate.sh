@@ -1,0 +1,47 @@
+# The layout "separate": each later Nacos has a home of its own, and each server a unit of its own.
+# A start takes the server's name and a variable, and a stop takes the name.
+# shellcheck shell=bash disable=SC2154,SC2016
+
+start_member() {
+    member_command
+    start_own catamaran "${words[@]}"
+}
+
+start_trial_member() {
+    member_command
+    unit=none start_own catamaran "$@" "${words[@]}"
+}
+
+stop_member() { stop_own catamaran; }
+
+start_later() { start_own "$1" /bin/bash "$(home_of "$1")/$SCRIPT" -m "$mode"; }
+
+stop_later() { stop_nacos "$1" "$1$suffix"; }
+
+start_earlier() {
+    [ "$(old_server "$1")" = nacos1 ] || { start_later "$1"; return; }
+    if [ "$unit" != none ] && as_user test -e "$dir/nacos1/was-enabled"; then enable_unit "$unit"; fi
+    start_saved nacos1 "$2"
+}
+
+stop_earlier() {
+    if [ "$(old_server "$1")" = nacos1 ]; then stop_nacos nacos1 "$unit"; else stop_later "$1"; fi
+}
+
+# copy_home EARLIER-SERVER LATER-SERVER
+copy_home() {
+    [ "$(old_server "$1")" = nacos1 ] || home=$dir/$1
+    catamaran upgrade home for-release "$home" --nacos "$(home_of "$2")" --address "$address"
+}
+
+java_for() { echo "$java"; }
+
+boot() { unit_states; }
+
+# The old home is the way back, so nothing is kept that a later attempt could mistake for its own.
+kept_folders() { :; }
+
+way_back() {
+    [ "$unit" != none ] || require_kept "$dir/nacos1"
+    require_programs
+}
