@@ -13,6 +13,8 @@
 #       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
 #       hardened=no|yes         yes: Java 8 only, umask 077, a banner, /tmp as noexec, data on a mount,
 #                               linked logs, and a unit that requires Nacos's or else a cron watchdog
+#       bash=DIR                DIR/bin/bash, such as conda-forge's 4.4, becomes /bin/bash
+#       filter=both|iptables    iptables removes nft
 #       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
@@ -168,6 +170,11 @@ install_system() {
     echo 'operator ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/operator"
     echo 'Defaults umask=0027' >>"$root/etc/sudoers.d/operator"
     echo 'session optional pam_umask.so umask=0027' >>"$root/etc/pam.d/sshd"
+    [ "$filter" = both ] || rm "$root/usr/sbin/nft"
+    [ -n "$bash" ] || return 0
+    install "$bash/bin/bash" "$root/bin/bash"
+    find "$bash" -name 'libreadline.so.*' -exec cp -L {} "$root/usr/lib" \;
+    chroot "$root" /bin/bash -c 'echo "/bin/bash is $BASH_VERSION"'
 }
 
 # install_nacos N ARCHIVE
@@ -403,10 +410,10 @@ knows_peers() {
 
 up() {
     nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
-    mode=cluster storage=mysql earlier='' aged=no hardened=no
+    mode=cluster storage=mysql earlier='' aged=no hardened=no bash='' filter=both
     for option in "$@"; do
         case $option in
-        nacos=* | earlier=* | java8=* | java17=* | mysql=*)
+        nacos=* | earlier=* | java8=* | java17=* | mysql=* | bash=*)
             [ -e "${option#*=}" ] || fail "$option: no such file or folder"
             printf -v "${option%%=*}" %s "$(realpath "${option#*=}")"
             ;;
@@ -414,6 +421,7 @@ up() {
             mode=cluster | mode=standalone | storage=mysql | storage=derby | aged=no | aged=yes | hardened=no | hardened=yes)
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
+        filter=both | filter=iptables) filter=${option#*=} ;;
         setting=?*=*) settings+=("${option#*=}") ;;
         *) fail "unknown option $option; run hosts.sh without arguments for help" ;;
         esac

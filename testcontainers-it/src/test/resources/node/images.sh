@@ -22,7 +22,7 @@ usage() { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
 
 # is_current ARCHIVE SOURCE...
 is_current() {
-    [ -f "$1" ] && [ -z "$(find "${@:2}" -newer "$1" -print -quit)" ]
+    [ -f "$1" ] && cmp -s "$0" "$1.made-by" && [ -z "$(find "${@:2}" -newer "$1" -print -quit)" ]
 }
 
 # Copies the shared libraries that these files need.
@@ -37,6 +37,8 @@ add_system() {
     mkdir -m 1777 "$root/tmp"
     ln -s usr/bin usr/lib usr/lib64 "$root"
     for name in $PROGRAMS; do cp -L "$(PATH=/usr/bin:/bin type -P "$name")" "$root/usr/bin/"; done
+    # Nacos's operator starts a server only once its peers answer a ping
+    if name=$(type -P ping || type -P busybox); then cp -L "$name" "$root/usr/bin/ping"; fi
     # RocksDB and Netty bring native libraries in their jars, which need these, and so does MySQL 5.7
     triplet=/usr/lib/$(uname -m)-linux-gnu
     cp -L --parents -t "$root" "$triplet"/lib{stdc++.so.6,gcc_s.so.1,m.so.6,dl.so.2,rt.so.1,pthread.so.0,crypt.so.1}
@@ -121,10 +123,11 @@ esac
 mkdir -p "$cache"
 exec 9>"$archive.lock"
 flock 9
-if ! is_current "$archive" "$0" "${sources[@]}"; then
+if ! is_current "$archive" "${sources[@]}"; then
     work=$(mktemp -d -p "$cache") root=$work/root
     trap 'rm -rf "$work"' EXIT
     "make_$verb" "$@" >&2
     mv "$work/image.tar" "$archive"
+    cp "$0" "$archive.made-by"
 fi
 echo "$archive"

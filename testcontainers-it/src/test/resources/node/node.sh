@@ -4,11 +4,15 @@
 #
 #   node.sh up DIR kubernetes|docker   start it in a new folder; its logs go to DIR/log
 #   node.sh run DIR COMMAND...         run a program of this machine on the node
+#   node.sh app DIR COMMAND...         the same at 10.245.0.2, the address of the applications
 #   node.sh load DIR ARCHIVE           import the output of docker save
 #   node.sh down DIR                   end all its processes, if it runs; DIR stays
 #
 # The node is 10.244.0.1. DIR/hosts is its /etc/hosts. It has its own /run, /var/lib and /var/log,
 # so DIR and the programs must lie elsewhere. Programs come from NODE_PROGRAMS, then from PATH.
+#
+# With NODE_ENGINE (a DOCKER_HOST) or NODE_KUBECONFIG (a file), "up" starts nothing. Commands then run
+# on this machine against that engine or Kubernetes, and "app" in the network namespace NODE_NETNS.
 set -euo pipefail
 
 NODE_IP=10.244.0.1
@@ -112,6 +116,13 @@ create_network() {
     ip link add cni0 address 02:00:0a:f4:00:01 up type bridge
     ip address add "$NODE_IP/24" dev cni0
     echo 1 >/proc/sys/net/ipv4/ip_forward
+    ip netns add app
+    ip link add app0 up type veth peer name eth0 netns app
+    ip address add 10.245.0.1/24 dev app0
+    ip -n app link set lo up
+    ip -n app link set eth0 up
+    ip -n app address add 10.245.0.2/24 dev eth0
+    ip -n app route add default via 10.245.0.1
 }
 
 # --- Docker
@@ -128,6 +139,7 @@ END
     wait_for 120 containerd ctr version
     daemon dockerd --containerd /run/containerd/containerd.sock --exec-opt native.cgroupdriver=cgroupfs
     wait_for 240 dockerd docker info
+    iptables -I DOCKER-USER -i app0 -j ACCEPT
 }
 
 # --- Kubernetes
@@ -254,8 +266,23 @@ start_kubernetes() {
 
 # --- verbs
 
+use_given() {
+    mkdir -p "$dir"
+    if [ "$1" = docker ]; then
+        echo "DOCKER_HOST=$NODE_ENGINE" >"$dir/given"
+    else
+        (umask 077 && kubectl --kubeconfig "$NODE_KUBECONFIG" config view --minify --flatten >"$dir/kubeconfig")
+        echo "KUBECONFIG=$dir/kubeconfig" >"$dir/given"
+    fi
+}
+
 up() {
     local kind=${1:-} program programs=(containerd ctr runc iptables ip unshare nsenter findmnt)
+    if [[ ($kind = docker && -n ${NODE_ENGINE:-}) || ($kind = kubernetes && -n ${NODE_KUBECONFIG:-}) ]]; then
+        use_given "$kind"
+        return
+    fi
+    [ "$EUID" = 0 ] || fail "it needs root"
     case $kind in
     docker) programs+=(dockerd docker) ;;
     kubernetes)
@@ -309,11 +336,17 @@ init() {
 
 run() {
     local pid
+    [ ! -f "$dir/given" ] || exec env -u DOCKER_CONTEXT "$(<"$dir/given")" "$@"
     pid=$(init_pid) || fail "no node runs in $dir"
     enter_cgroups
     unset DOCKER_HOST DOCKER_CONTEXT http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
     PATH=$(<"$dir/path") HOME=$dir KUBECONFIG=$dir/kubeconfig \
         exec nsenter --target "$pid" "${NAMESPACES[@]}" env --chdir "$PWD" "$@"
+}
+
+app() {
+    [ -f "$dir/given" ] || NODE_NETNS=app
+    run ${NODE_NETNS:+nsenter "--net=/run/netns/$NODE_NETNS"} "$@"
 }
 
 load() {
@@ -323,6 +356,7 @@ load() {
 # With process 1 the kernel ends all others, and so the mounts and the network.
 down() {
     local pid cgroup
+    [ ! -f "$dir/given" ] || rm -f "$dir/given" "$dir/kubeconfig"
     [ -f "$dir/cgroups" ] || return 0
     if pid=$(init_pid); then kill -KILL "$pid"; fi
     for cgroup in $(<"$dir/cgroups"); do
@@ -332,9 +366,8 @@ down() {
 }
 
 (($# >= 2)) || usage
-[ "$EUID" = 0 ] || fail "it needs root"
 dir=$(realpath -m "$2")
 case $1 in
-up | init | run | load | down) "$1" "${@:3}" ;;
+up | init | run | app | load | down) "$1" "${@:3}" ;;
 *) usage ;;
 esac

@@ -24,7 +24,7 @@ final class Build {
 
     /** Properties that do not change what a test does. */
     private static final String NEUTRAL =
-            ".*\\.(report|resume|cache|pull|only|preferred-mode|archives|mysql|nacos-docker|nacos-k8s|images)";
+            ".*\\.(report|resume|cache|pull|only|preferred-mode|archives|mysql|nacos-docker|nacos-k8s|images|scenarios|bash|retry)";
 
     private static final List<String> PACKED = List.of("compat-server", "migration-tool");
 

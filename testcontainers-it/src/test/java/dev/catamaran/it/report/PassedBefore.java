@@ -1,5 +1,6 @@
 package dev.catamaran.it.report;
 
+import dev.catamaran.it.upgrade.Scenario;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -15,16 +16,23 @@ final class PassedBefore implements ExecutionCondition {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        if (isToBeKept(context.getUniqueId())) {
+        if (isToBeKept(id(context.getUniqueId(), context.getDisplayName()))) {
             return ConditionEvaluationResult.disabled("passed before");
         }
         return ConditionEvaluationResult.enabled("has not passed yet");
     }
 
+    /** JUnit numbers the selected rows, so a scenario is known by its ID instead. */
+    static String id(String uniqueId, String displayName) {
+        return Scenario.named(displayName).map(row -> "scenario " + row.id()).orElse(uniqueId);
+    }
+
     /** Whether what is known of a test stays as it is. */
     static boolean isToBeKept(String id) {
         // what stands behind a given name or address may have changed
-        boolean isGiven = Build.options().matches(".*-D(server\\.|catamaran\\.it\\.repository).*");
+        boolean isGiven =
+                Build.options()
+                        .matches(".*-D(server\\.|catamaran\\.it\\.(repository|\\w+-image)).*");
         return !isGiven
                 && (Boolean.getBoolean(RESUME) || spansBuilds())
                 && Build.pages()

@@ -1,5 +1,6 @@
 package dev.catamaran.it.report;
 
+import dev.catamaran.it.upgrade.Scenario;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.nio.file.Path;
@@ -59,8 +60,8 @@ public final class ReportListener implements TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        if (!PassedBefore.isToBeKept(test.getUniqueId())) {
-            Optional<Trial> earlier = Build.pages().find(test.getUniqueId() + Build.options());
+        if (!PassedBefore.isToBeKept(id(test))) {
+            Optional<Trial> earlier = Build.pages().find(id(test) + Build.options());
             report(test, Trial.Result.NOT_RUN, 0, skipReason(reason, earlier));
         }
     }
@@ -97,7 +98,14 @@ public final class ReportListener implements TestExecutionListener {
         test.getSource()
                 .flatMap(source -> annotation(source, Upgrades.class))
                 .ifPresent(ReportListener::recordUpgrades);
-        String id = test.getUniqueId() + Build.options();
+        Scenario.named(test.getDisplayName())
+                .ifPresent(
+                        row ->
+                                row.upgrades()
+                                        .forEach(
+                                                upgrade ->
+                                                        Witness.way(row.platform().way(upgrade))));
+        String id = id(test) + Build.options();
         Trial trial =
                 new Trial(
                         id,
@@ -117,6 +125,10 @@ public final class ReportListener implements TestExecutionListener {
             // the test has its result without a page
             System.err.println("not in the report: " + trial.test() + ": " + e.getMessage());
         }
+    }
+
+    private static String id(TestIdentifier test) {
+        return PassedBefore.id(test.getUniqueId(), test.getDisplayName());
     }
 
     private static void recordUpgrades(Upgrades upgrades) {

@@ -1,8 +1,9 @@
 package dev.catamaran.it.upgrade;
 
-import static dev.catamaran.it.upgrade.HostsDriver.FILE;
+import static dev.catamaran.it.upgrade.DriverCli.FILE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,12 +14,17 @@ import dev.catamaran.it.upgrade.Observation.Kind;
 import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -28,14 +34,22 @@ import org.assertj.core.api.SoftAssertions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One test on a real cluster of any platform: applications, driver, judges and evidence. */
+/**
+ * One scenario on a real cluster: workload, driver, judge and evidence. A subclass sets up each
+ * platform.
+ */
 abstract class ClusterRun {
-
     /** The start of the token secret that Nacos ships up to 1.4.4. */
     static final String TOKEN_SECRET = "SecretKey0123456789";
 
     private static final Duration REQUEST_LIMIT = Duration.ofMinutes(10);
+
     private static final Duration UNDO_LIMIT = Duration.ofSeconds(30);
+
+    /** Nacos rereads many settings while it runs, but Tomcat reads this one only at its start. */
+    static final String CHANGED_SETTING = "server.server-header=changed";
+
+    static final String CHANGED_VARIABLE = "SERVER_SERVERHEADER=changed";
 
     /** Is asked once the driver has ended. */
     interface Harm {
@@ -44,289 +58,323 @@ abstract class ClusterRun {
     }
 
     final SoftAssertions softly = new SoftAssertions();
+    final Background background = new Background();
+    final Scenario row;
     final Path folder;
-    final HostsDriver driver;
+    final DriverCli driver;
 
-    private final boolean logins;
+    /** The checkout whose release archive is in use. */
+    Path checkout = Supplies.root();
+
     private final List<String> notes = new ArrayList<>();
     private final List<Observation> observations = new ArrayList<>();
-    private List<String> servers = List.of();
     private long bytesRead;
     private Process applications;
     private ProcessArguments arguments;
+    private boolean hasGrpc;
 
-    /** Empties the folder, so nothing of an earlier run may still run in it. */
-    ClusterRun(Path folder, boolean logins) throws IOException {
-        this.folder = folder;
-        this.logins = logins;
-        Hosts.execute(new ProcessBuilder("rm", "-rf", "--one-file-system", folder.toString()));
-        driver = new HostsDriver(this::asOperator, folder, logins, this::note);
-        NacosClient.fetch(WholeUpgradeIT.CLIENT_1);
-        NacosClient.fetch(WholeUpgradeIT.CLIENT_2);
+    /** Starts nothing. It aborts the test if a supply is missing, and so do the subclasses. */
+    ClusterRun(Scenario row) throws IOException {
+        this.row = row;
+        this.folder = Path.of("target", "scenarios", row.id()).toAbsolutePath();
+        this.driver = new DriverCli(this);
+        Supplies.archive(row.from());
     }
 
-    /** A command that runs where the servers can be reached. */
+    /** Starts the servers, and waits until they serve. */
+    abstract void start() throws IOException;
+
+    /** Ends whatever runs in the folder, also of a killed run, and saves the logs. */
+    abstract void stop() throws IOException;
+
+    abstract List<String> servers();
+
+    /** What the clients connect to: the servers, or a load balancer. */
+    List<String> endpoints() throws IOException {
+        return servers();
+    }
+
+    /** Where the servers reach the applications. */
+    abstract String applicationsIp();
+
+    /** A command that runs where the driver does. */
     abstract ProcessBuilder asOperator(List<String> command);
 
     /** A command that runs where the applications do. */
-    ProcessBuilder asApplication(List<String> command) {
-        return asOperator(command);
-    }
+    abstract ProcessBuilder asApplication(List<String> command);
+
+    /** The processes of the hosts or containers that this run has started. */
+    abstract Stream<ProcessHandle> processes() throws IOException;
+
+    /** Writes the upgrade file for this target. */
+    abstract void init(String target) throws IOException;
+
+    /** Gives every server {@link #CHANGED_SETTING} for its next start. */
+    abstract void changeSetting() throws IOException;
+
+    /** The platform's checks and faults, once the file is written. */
+    void beforeUpgrade() throws IOException {}
+
+    /** The platform's checks of the result, and what its operator does next. */
+    abstract void afterUpgrade() throws IOException;
 
     /** The folder with the servers' logs, in which lost writes are traced. */
-    abstract Path logs();
+    Path logs() {
+        return folder.resolve("logs");
+    }
 
     /** The secrets by name. */
-    abstract Map<String, String> secrets() throws IOException;
+    Map<String, String> secrets() throws IOException {
+        return Map.of("the token secret", TOKEN_SECRET, "the admin's password", Logins.PASSWORD);
+    }
 
     /** The files in which no secret may stand. */
-    abstract List<Path> filesWithoutSecrets() throws IOException;
-
-    /** To be called once the cluster runs. What the result sees is judged at the end. */
-    ProcessArguments watchForSecrets() throws IOException {
-        arguments = new ProcessArguments(secrets());
-        return arguments;
+    List<Path> filesWithoutSecrets() throws IOException {
+        return filesIn(driver.folder());
     }
 
-    /**
-     * Starts {@link HostsApplications}.
-     *
-     * @param endpoints what the clients connect to: the servers, or a load balancer
-     * @param ip where the servers reach the applications
-     */
-    void startApplications(
-            List<String> servers, List<String> endpoints, String ip, Duration writePause)
-            throws IOException {
-        this.servers = servers;
-        Path home = Files.createDirectories(folder.resolve("applications"));
-        String cache = "catamaran.it.cache";
-        List<String> command =
-                List.of(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-Xmx512m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Duser.home=" + home,
-                        "-D" + cache + "=" + System.getProperty(cache, "target/real-servers"),
-                        // a container that is replaced may get another address
-                        "-Dsun.net.inetaddr.ttl=1",
-                        "-Dsun.net.inetaddr.negative.ttl=0",
-                        "-Dcatamaran.it.server1=" + servers.get(0),
-                        "-Dcatamaran.it.server2=" + (servers.size() > 1 ? servers.get(1) : ""),
-                        "-Dcatamaran.it.server3=" + (servers.size() > 2 ? servers.get(2) : ""),
-                        "-Dcatamaran.it.endpoints=" + String.join(",", endpoints),
-                        "-Dcatamaran.it.applications=" + ip,
-                        HostsApplications.class.getName(),
-                        home.toString(),
-                        Boolean.toString(logins),
-                        writePause.toString());
-        ProcessBuilder builder =
-                asApplication(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(home.resolve("output.log").toFile());
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        applications = builder.start();
-        awaitDone(HostsApplications.STARTED, 0);
-        note("the applications run");
+    /** Runs the steps under the workload, judges the run, and saves a summary however it ends. */
+    void play(Recorder.Call steps) throws IOException {
+        measure(
+                () -> {
+                    attempt(steps);
+                    Judge.violationsOfRun(figures()).forEach(softly::fail);
+                });
     }
 
-    /** To be called before the cluster goes down, which they would count as an outage. */
-    void stopApplications() {
-        if (applications != null) {
-            applications.descendants().forEach(ProcessHandle::destroyForcibly);
-            applications.destroyForcibly().onExit().join();
+    /** The same without the judge, for runs that show what Nacos does by itself. */
+    void measure(Recorder.Call steps) throws IOException {
+        NacosClient.fetch(Workload.CLIENT_1);
+        NacosClient.fetch(Workload.CLIENT_2);
+        stop();
+        Hosts.execute(new ProcessBuilder("rm", "-rf", "--one-file-system", folder.toString()));
+        Files.createDirectories(driver.folder());
+        Files.createDirectories(logs());
+        try (background) {
+            attempt(
+                    () -> {
+                        driver.use(Supplies.release());
+                        note("starting " + row.line() + " in " + folder);
+                        start();
+                        arguments = new ProcessArguments(secrets());
+                        background.repeat(
+                                Duration.ofSeconds(1),
+                                () ->
+                                        Stream.concat(
+                                                        processes(),
+                                                        ProcessHandle.current().descendants())
+                                                .forEach(arguments::read));
+                        startApplications();
+                        steps.run();
+                    });
+            attempt(background::assertNoFailure);
+        }
+        stopApplications();
+        attempt(this::stop);
+        conclude();
+    }
+
+    /** Records a failure and goes on, so that a run reports all that it can. */
+    void attempt(Recorder.Call step) {
+        try {
+            step.run();
+        } catch (IOException | RuntimeException | AssertionError e) {
+            note("a step failed: " + e);
+            softly.fail("a step failed: " + e, e);
         }
     }
 
-    void note(String text) {
-        String line = Observation.time(System.currentTimeMillis()) + " " + text;
-        System.out.println(line);
-        notes.add(line);
+    /** From now on the driver, and any image of Catamaran, come from this checkout's archive. */
+    void use(Path other) throws IOException {
+        checkout = other;
+        driver.use(Supplies.releaseIn(other));
     }
 
-    /** Runs {@link HostsProbes} at every server. */
-    void probe(String stage) throws IOException {
-        request("probe " + stage);
+    /** Reports the figures after a failed command, and says whether to run it again. */
+    boolean awaitsRetry(Tool failed) throws IOException {
+        attempt(this::audit);
+        log(String.join("\n", figures().summary()) + "\n");
+        if (!Operator.awaitsRetry()) {
+            return false;
+        }
+        softly.fail("a command had to be repeated; see %s", failed.err());
+        use(checkout);
+        return true;
     }
 
-    /** Looks for every acknowledged write at every server. */
-    void audit() throws IOException {
-        request("audit");
+    /** Names a release as {@code upgrade init} takes it. */
+    String artifact(String release) throws IOException {
+        return Supplies.archive(release).toString();
     }
 
-    /** Adds applications with the SDK of 2.x. */
-    void addGrpcApplications() throws IOException {
-        request(HostsApplications.GRPC);
+    /** Runs {@code upgrade init} with the platform's options, and shortens the file's waits. */
+    void initWith(List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(List.of("upgrade", "init"));
+        command.addAll(options);
+        if (row.value("via").isPresent()) {
+            command.add("--via=" + artifact(row.value("via").get()));
+        }
+        if (!row.then().isEmpty() && !row.isSingle()) {
+            command.add("--then=" + artifact(row.then()));
+        }
+        Files.deleteIfExists(driver.folder().resolve(FILE));
+        driver.expect(0, command.toArray(String[]::new));
+        if (row.isStaged()) {
+            driver.set("soak", "1m");
+        }
+        if (settle().isPresent()) {
+            driver.set("settle", settle().get());
+        }
+        if (row.has("heavy")) {
+            driver.set("allow-missing", "{ephemeral: 50%, persistent: 50%}");
+        }
     }
 
-    /** Adds the gRPC applications and an operator's edits, which every roll is judged with. */
-    void prepareRoll() throws IOException {
-        addGrpcApplications();
-        request(HostsApplications.EDIT);
+    Optional<String> settle() {
+        return Optional.ofNullable(System.getProperty("catamaran.it.settle"))
+                .filter(any -> !row.has("default-settle"));
     }
 
-    /** Rolls to this release, judges that, and returns the driver's output. */
-    String roll(String release) throws IOException {
+    /** Lets the released driver run up to a step, and changes to this build. */
+    void pauseReleasedJob(String step) throws IOException {
+        driver.expect(0, "upgrade", FILE, "--until", step);
+        use(Supplies.root());
+    }
+
+    /** Runs the driver to its end, which must undo nothing, judges that, and returns its output. */
+    String upgrade(String release) throws IOException {
         long from = System.currentTimeMillis();
-        String output = upgradeDirectly();
+        if (row.has("kill")) {
+            killDriver();
+        }
+        AtomicBoolean probed = new AtomicBoolean();
+        String output =
+                driver.expect(
+                                0,
+                                running -> {
+                                    if (row.isStaged()
+                                            && !probed.get()
+                                            && allInJraft(figures().since(from))) {
+                                        probed.set(true);
+                                        attempt(() -> probe("during"));
+                                        attempt(this::addGrpcApplications);
+                                    }
+                                    whileUpgrading(running);
+                                },
+                                "upgrade",
+                                FILE,
+                                "--yes")
+                        .text();
+        softly.assertThat(probed.get()).as("probed in JRAFT").isEqualTo(row.isStaged());
+        softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
+        if (row.has("kill") || row.has("paused-job")) {
+            softly.assertThat(output).contains("resuming job");
+        }
         assertRelease(release);
-        judgeRoll("to " + release, from);
+        judge("to " + release, period(Judge.Period.STAGED), from);
+        if (row.has("no-miss")) {
+            Judge.missed(figures().since(from), 0).forEach(softly::fail);
+        }
         return output;
     }
 
-    /** Notes and judges a roll, or its undo, since a time. An audit must have ended it. */
-    void judgeRoll(String title, long from) throws IOException {
-        noteFigures(title, from);
-        assertNothingLostOrWrong();
-        RollJudge.violations(figures().since(from))
-                .forEach(violation -> softly.fail("%s: %s", title, violation));
-    }
+    /** Is called again and again while the driver upgrades. */
+    void whileUpgrading(Tool running) throws IOException {}
 
-    /** Ends the persistent writes and publishes, so that the records can be compared. */
-    void endWrites() throws IOException {
-        request(HostsApplications.END_WRITES);
-    }
-
-    /** Runs a roll or a single server's upgrade to its end, and returns the driver's output. */
-    String upgradeDirectly() throws IOException {
-        return finish(driver.expect(0, "upgrade", FILE, "--yes"));
-    }
-
-    /** Probes and audits after a run of the driver that must have undone nothing. */
-    String finish(Tool ended) throws IOException {
-        ended.text()
-                .lines()
-                .filter(line -> line.matches("\\[\\d+/.*|  done in .*"))
-                .forEach(this::note);
-        probe("after");
-        audit();
-        softly.assertThat(ended.text().contains("undoing")).as("a step was undone").isFalse();
-        return ended.text();
-    }
-
-    /** Every server must be of this release. */
-    void assertRelease(String release) throws IOException {
-        String path =
-                release.startsWith("3.") ? "/v3/admin/core/state" : "/v1/console/server/state";
-        for (String server : servers) {
-            softly.assertThat(
-                            Hosts.execute(
-                                    asOperator(
-                                            List.of(
-                                                    "curl",
-                                                    "--noproxy",
-                                                    "*",
-                                                    "-sm",
-                                                    "10",
-                                                    "http://" + server + "/nacos" + path))))
-                    .as("the server at %s", server)
-                    .contains("\"version\":\"" + release + "\"");
+    private Judge.Period period(Judge.Period ifStaged) {
+        if (row.isStaged()) {
+            return ifStaged;
         }
+        return row.isSingle() ? Judge.Period.SINGLE : Judge.Period.ROLL;
     }
 
-    /** The promises that the rolling and the single way share. */
-    void assertNothingLostOrWrong() throws IOException {
-        assertNothingLost();
-        softly.assertThat(figures().failed(Kind.CONFIG_READ)).as("configs read wrong").isEmpty();
-        softly.assertThat(figures().failed(Kind.PROBE)).as("failed probes").isEmpty();
-    }
-
-    /** Notes the figures since a time. */
-    void noteFigures(String title, long from) throws IOException {
-        addToMatrix(title, figures().since(from)).forEach(line -> note(title + ": " + line));
-    }
-
-    /** Publishes the totals, so that a reader can trace the figures of the docs; returns them. */
-    private List<String> addToMatrix(String period, HostsFigures figures) {
-        List<String> totals =
-                figures.summary().stream().filter(line -> !line.startsWith(" ")).toList();
-        Witness.figure("cluster " + folder.getFileName(), period, String.join("; ", totals));
-        return totals;
-    }
-
-    private void request(String request) throws IOException {
-        note(request);
-        long sent = figures().all(Kind.DONE).size();
-        applications.getOutputStream().write((request + "\n").getBytes(UTF_8));
-        applications.getOutputStream().flush();
-        awaitDone(request, sent);
-    }
-
-    private void awaitDone(String request, long doneBefore) {
-        await(request)
-                .atMost(REQUEST_LIMIT)
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(500))
-                .until(
-                        () ->
-                                !applications.isAlive()
-                                        || figures().all(Kind.DONE).size() > doneBefore);
-        assertThat(applications.isAlive())
-                .as("the applications run; see %s/applications/output.log", folder)
-                .isTrue();
-    }
-
-    /** The figures so far. */
-    HostsFigures figures() throws IOException {
-        Path path = folder.resolve("applications").resolve(HostsApplications.OBSERVATIONS);
-        if (Files.exists(path)) {
-            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-                byte[] added = new byte[Math.toIntExact(file.length() - bytesRead)];
-                file.seek(bytesRead);
-                file.readFully(added);
-                int wholeLines = new String(added, ISO_8859_1).lastIndexOf('\n') + 1;
-                new String(added, 0, wholeLines, UTF_8)
-                        .lines()
-                        .map(line -> JsonMapper.shared().readValue(line, Observation.class))
-                        .forEach(observations::add);
-                bytesRead += wholeLines;
-            }
-        }
-        return new HostsFigures(List.copyOf(observations));
+    /** Kills the driver while a server is stopped, or in a roll while it holds pushes. */
+    void killDriver() throws IOException {
+        driver.killWhen(
+                Pattern.compile(
+                                row.isStaged()
+                                        ? "(?s)catamaran-2: .*prepare-catamaran"
+                                        : "holding pushes")
+                        .asPredicate(),
+                "upgrade",
+                FILE,
+                "--yes");
     }
 
     /**
-     * Runs the driver to its end with no undo, probes in JRAFT and afterwards, audits, and returns
-     * its output.
+     * Runs {@code upgrade restart} for a changed setting, and reads that back from every server.
      */
-    String upgradeToTheEnd() throws IOException {
+    void restart() throws IOException {
+        changeSetting();
+        for (String server : servers()) {
+            softly.assertThat(curl(server, "/nacos/", "-I"))
+                    .as("%s before the restart", server)
+                    .doesNotContain("Server: changed");
+        }
         long from = System.currentTimeMillis();
-        AtomicBoolean probed = new AtomicBoolean();
-        Tool ended =
-                driver.expect(
-                        0,
-                        running -> {
-                            if (!probed.get() && allInJraft(figures().since(from))) {
-                                probed.set(true);
-                                probe("during");
+        driver.expect(0, "upgrade", "restart", FILE, "--yes");
+        for (String server : servers()) {
+            String headers = curl(server, "/nacos/", "-I");
+            note(
+                    server
+                            + " sends "
+                            + headers.lines().filter(line -> line.startsWith("Server:")).toList());
+            softly.assertThat(headers)
+                    .as("%s after the restart", server)
+                    .contains("Server: changed");
+        }
+        assertRelease(row.last());
+        judge("the restart", Judge.Period.ROLL, from);
+    }
+
+    /**
+     * Runs the driver into a fault that no check can see: the first new server is killed whenever
+     * it starts.
+     */
+    void undo() throws IOException {
+        Pattern replacing = Pattern.compile("] (catamaran-1|roll-1|replace):");
+        Set<ProcessHandle> earlier = new HashSet<>();
+        AtomicLong killed = new AtomicLong(Recording.NEVER);
+        expectUndo(
+                "SERVER_ENDS",
+                PlantedFault.MEMBER_ENDS.cause,
+                killed::get,
+                running -> {
+                    // listed before the output is read, so that a server that the undo starts is
+                    // never killed
+                    List<ProcessHandle> found = processes().filter(this::isServer).toList();
+                    String output = running.text();
+                    if (!replacing.matcher(output).find()) {
+                        earlier.addAll(found);
+                    } else if (!output.contains("undoing")) {
+                        for (ProcessHandle server : found) {
+                            if (!earlier.contains(server) && server.destroyForcibly()) {
+                                killed.compareAndSet(Recording.NEVER, System.currentTimeMillis());
                             }
-                        },
-                        "upgrade",
-                        FILE,
-                        "--yes",
-                        "--json");
-        probe("after");
-        audit();
-        softly.assertThat(probed).as("probed during the upgrade").isTrue();
-        softly.assertThat(ended.text().contains("undoing")).as("a step was undone").isFalse();
-        return ended.text();
+                        }
+                    }
+                });
+        assertRelease(row.from());
     }
 
-    private boolean allInJraft(HostsFigures figures) {
-        return figures.where(one -> one.subject().equals(Phase.JRAFT.name())).stream()
-                .map(Observation::server)
-                .toList()
-                .containsAll(servers);
+    private boolean isServer(ProcessHandle process) {
+        return arguments
+                .read(process)
+                .matches("(?s)[^\0]*java\0.*(-Dnacos\\.home=|CatamaranServer).*");
     }
 
-    /** Runs the driver into a planted fault, which it must undo in time and name, and audits. */
-    void expectUndo(String fault, Pattern cause, Harm harm) throws IOException {
+    /**
+     * Runs the driver into a planted fault, which it must undo in time and name, and judges that.
+     */
+    void expectUndo(String fault, Pattern cause, Harm harm, DriverCli.Watcher watcher)
+            throws IOException {
         long from = System.currentTimeMillis();
         AtomicLong undoBegan = new AtomicLong(Recording.NEVER);
         Tool ended =
                 driver.expect(
                         1,
                         running -> {
+                            watcher.look(running);
                             if (Files.readString(running.err()).contains("undoing")) {
                                 undoBegan.compareAndSet(
                                         Recording.NEVER, System.currentTimeMillis());
@@ -360,44 +408,216 @@ abstract class ClusterRun {
         softly.assertThat(cause.matcher(report).find())
                 .as("%s: the report matches %s", fault, cause)
                 .isTrue();
+        judge("the undo of " + fault, period(Judge.Period.STAGED_UNDO), from);
+    }
+
+    /** Probes and audits, and then notes and judges the time since {@code from}. */
+    void judge(String title, Judge.Period period, long from) throws IOException {
+        probe(title);
         audit();
-        assertFewMissed(fault, figures().since(from));
+        noteFigures(title, from);
+        for (String violation : Judge.violations(period, figures().since(from))) {
+            log("VIOLATION " + title + ": " + violation + "\n");
+            softly.fail("%s: %s", title, violation);
+        }
     }
 
-    /** The staged way's bound, for a period in which some server always runs. */
-    void assertFewMissed(String period, HostsFigures figures) {
-        softly.assertThat(figures.instanceSecondsMissingPer100())
-                .as("%s: the consumer's instance-seconds missing per 100 steady instances", period)
-                .isLessThanOrEqualTo(5);
+    /** Every server must be a Nacos of this release, and no member. */
+    void assertRelease(String release) {
+        String state =
+                release.startsWith("3.")
+                        ? "/nacos/v3/admin/core/state"
+                        : "/nacos/v1/console/server/state";
+        for (String server : servers()) {
+            attempt(
+                    () -> {
+                        softly.assertThat(curl(server, state))
+                                .as("the server at %s", server)
+                                .containsPattern(
+                                        "\"version\":\""
+                                                + Pattern.quote(release)
+                                                + "(-SNAPSHOT)?\"");
+                        softly.assertThat(
+                                        curl(server, "/catamaran/v1/status", "-w", "%{http_code}"))
+                                .as("a member's route at %s", server)
+                                .endsWith("404");
+                    });
+        }
     }
 
-    void assertNothingLost() throws IOException {
-        HostsFigures figures = figures();
-        softly.assertThat(figures.where(one -> one.kind() == Kind.PERSISTENT_WRITE && one.ok()))
-                .as("acknowledged persistent writes")
-                .isNotEmpty();
-        softly.assertThat(figures.lostWrites().size()).as("lost persistent writes").isZero();
-        softly.assertThat(figures.failed(Kind.CONFIG_DELIVERY)).as("stale listener").isEmpty();
+    String curl(String server, String path, String... options) throws IOException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of("curl", "--noproxy", "*", "-sSm", "20", "http://" + server + path));
+        command.addAll(List.of(options));
+        return Hosts.execute(asOperator(command));
     }
 
-    /** The promises of a healthy upgrade, for the figures of its time. */
-    void assertUndisturbed(HostsFigures figures) {
-        softly.assertThat(figures.failed(Kind.PROBE)).as("failed probes").isEmpty();
-        softly.assertThat(figures.incompleteAtMembers().size())
-                .as("polls of members that lacked a live instance")
-                .isZero();
-        assertFewMissed("the upgrade", figures);
-        softly.assertThat(figures.failed(Kind.CONFIG_PUBLISH).size())
-                .as("failed config publishes")
-                .isZero();
-        softly.assertThat(figures.configsFarBehind()).as("configs over a minute behind").isEmpty();
-        softly.assertThat(figures.longestWriteOutageSeconds())
-                .as("seconds of failing persistent writes in a row")
-                .isLessThanOrEqualTo(15);
+    void awaitRoute(String server, String path) {
+        await(server + path)
+                .atMost(Duration.ofMinutes(10))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> curl(server, path, "--fail"));
+    }
+
+    /** After the operator has restarted servers of 2.x, they must return with all records. */
+    void assertServersReturn() throws IOException {
+        servers().forEach(server -> awaitRoute(server, "/nacos/v1/console/health/readiness"));
+        audit();
+        assertRelease(row.last());
+    }
+
+    void cleanUp() throws IOException {
+        driver.expect(0, "upgrade", "cleanup", FILE, "--backups", "--old-release", "--yes");
+    }
+
+    private void startApplications() throws IOException {
+        Path home = Files.createDirectories(folder.resolve("applications"));
+        String cache = "catamaran.it.cache";
+        List<String> command =
+                List.of(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-Xmx512m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Duser.home=" + home,
+                        "-D" + cache + "=" + System.getProperty(cache, "target/real-servers"),
+                        // a container that is replaced may get another address
+                        "-Dsun.net.inetaddr.ttl=1",
+                        "-Dsun.net.inetaddr.negative.ttl=0",
+                        "-Dworkload.servers=" + String.join(",", servers()),
+                        "-Dworkload.endpoints=" + String.join(",", endpoints()),
+                        "-Dworkload.ip=" + applicationsIp(),
+                        Workload.class.getName(),
+                        home.toString(),
+                        row.line());
+        ProcessBuilder builder =
+                asApplication(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(home.resolve("output.log").toFile());
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        applications = builder.start();
+        awaitDone(Workload.STARTED, 0);
+        note("the applications run");
+    }
+
+    /** To be called before the cluster goes down, which they would count as an outage. */
+    void stopApplications() {
+        if (applications != null) {
+            applications.descendants().forEach(ProcessHandle::destroyForcibly);
+            applications.destroyForcibly().onExit().join();
+        }
+    }
+
+    void note(String text) {
+        String line = Observation.time(System.currentTimeMillis()) + " " + text;
+        log(line + "\n");
+        notes.add(line);
+    }
+
+    /** Runs {@link Probes} at every server. */
+    void probe(String stage) throws IOException {
+        request("probe " + stage);
+    }
+
+    /** Looks for every acknowledged write at every server. */
+    void audit() throws IOException {
+        request("audit");
+    }
+
+    /** Adds applications with the SDK of 2.x. */
+    void addGrpcApplications() throws IOException {
+        if (!hasGrpc && !row.has("http-only")) {
+            hasGrpc = true;
+            request(Workload.GRPC);
+        }
+    }
+
+    /** Adds an operator's weights and offline flags, which every roll is judged with. */
+    void addEdits() throws IOException {
+        request(Workload.EDIT);
+    }
+
+    /** Prints a text, and adds it to {@code run.log}. */
+    void log(String text) {
+        System.out.print(text);
+        try {
+            Files.writeString(folder.resolve("run.log"), text, StandardOpenOption.CREATE, APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Ends the persistent writes and publishes, so that the records can be compared. */
+    void endWrites() throws IOException {
+        request(Workload.END_WRITES);
+    }
+
+    /** Notes the figures since a time. */
+    void noteFigures(String title, long from) throws IOException {
+        addToMatrix(title, figures().since(from)).forEach(line -> note(title + ": " + line));
+    }
+
+    /** Publishes the totals, so that a reader can trace the figures of the docs; returns them. */
+    private List<String> addToMatrix(String period, Figures figures) {
+        List<String> totals =
+                figures.summary().stream().filter(line -> !line.startsWith(" ")).toList();
+        Witness.figure("cluster " + folder.getFileName(), period, String.join("; ", totals));
+        return totals;
+    }
+
+    private void request(String request) throws IOException {
+        note(request);
+        long sent = figures().all(Kind.DONE).size();
+        applications.getOutputStream().write((request + "\n").getBytes(UTF_8));
+        applications.getOutputStream().flush();
+        awaitDone(request, sent);
+    }
+
+    private void awaitDone(String request, long doneBefore) {
+        await(request)
+                .atMost(REQUEST_LIMIT)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(500))
+                .until(
+                        () ->
+                                !applications.isAlive()
+                                        || figures().all(Kind.DONE).size() > doneBefore);
+        assertThat(applications.isAlive())
+                .as("the applications run; see %s/applications/output.log", folder)
+                .isTrue();
+    }
+
+    /** The figures so far. */
+    Figures figures() throws IOException {
+        Path path = folder.resolve("applications").resolve(Workload.OBSERVATIONS);
+        if (Files.exists(path)) {
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+                byte[] added = new byte[Math.toIntExact(file.length() - bytesRead)];
+                file.seek(bytesRead);
+                file.readFully(added);
+                int wholeLines = new String(added, ISO_8859_1).lastIndexOf('\n') + 1;
+                new String(added, 0, wholeLines, UTF_8)
+                        .lines()
+                        .map(line -> JsonMapper.shared().readValue(line, Observation.class))
+                        .forEach(observations::add);
+                bytesRead += wholeLines;
+            }
+        }
+        return new Figures(List.copyOf(observations));
+    }
+
+    private boolean allInJraft(Figures figures) {
+        return figures.where(one -> one.subject().equals(Phase.JRAFT.name())).stream()
+                .map(Observation::server)
+                .toList()
+                .containsAll(servers());
     }
 
     /** Prints and saves the summary, and fails if anything did. */
-    void conclude() throws IOException {
+    private void conclude() throws IOException {
         driver.uninstall();
         List<String> summary =
                 new ArrayList<>(List.of("== " + folder.getFileName() + " (times in UTC)"));
@@ -418,7 +638,7 @@ abstract class ClusterRun {
         summary.add("evidence: " + folder);
         Files.write(folder.resolve("summary.txt"), summary);
         Files.write(folder.resolve("failed-calls.txt"), figures().failedCalls());
-        summary.forEach(System.out::println);
+        log(String.join("\n", summary) + "\n");
         softly.assertAll();
     }
 

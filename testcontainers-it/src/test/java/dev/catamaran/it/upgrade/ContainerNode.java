@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The Docker engine or one-node Kubernetes of {@code node/node.sh}. */
-record ContainerNode(Path folder) implements AutoCloseable {
+record ContainerNode(Path folder) {
 
     static final String IP = "10.244.0.1";
 
@@ -77,10 +77,5 @@ record ContainerNode(Path folder) implements AutoCloseable {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.toList();
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        Hosts.execute(script("node.sh", "down", folder));
     }
 }

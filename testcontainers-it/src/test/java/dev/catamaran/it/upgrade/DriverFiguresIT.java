@@ -1,7 +1,6 @@
 package dev.catamaran.it.upgrade;
 
-import static dev.catamaran.it.upgrade.HostsDriver.FILE;
-import static dev.catamaran.it.upgrade.HostsUpgradeIT.stock;
+import static dev.catamaran.it.upgrade.DriverCli.FILE;
 
 import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
@@ -34,30 +33,38 @@ class DriverFiguresIT {
 
     @Test
     void besideAnEarlierRelease() throws IOException, InterruptedException {
-        Path earlier = HostsSupplies.releaseIn(ReleasedBuild.THIRD.checkout());
-        HostsRun.play(
-                "driver-figures",
-                stock("1.4.1", HostsUpgradeIT.OLD_FORM_SIZE, "logins=off"),
-                run -> {
+        Path earlier = Supplies.releaseIn(ReleasedBuild.THIRD.checkout());
+        HostsSetup run =
+                new HostsSetup(
+                        new Scenario(
+                                "driver-figures",
+                                "hosts-separate",
+                                "staged",
+                                "forward",
+                                "1.4.1",
+                                "2.5.1",
+                                "",
+                                List.of("logins=off", "old-file")));
+        run.play(
+                () -> {
                     register(run, 0, 200, 3);
                     print(
                             run,
                             "200 services, before the first stop",
-                            prepare(run, HostsSupplies.release()),
+                            prepare(run, Supplies.release()),
                             prepare(run, earlier));
                     register(run, 200, 3_000, 1);
-                    Gate now = gate(run, HostsSupplies.release());
+                    Gate now = gate(run, Supplies.release());
                     Gate before = gate(run, earlier);
                     print(run, "3,000 services, a full gate", now.seconds(), before.seconds());
                     run.note(
                             "peak resident memory: %d MB beside %d MB"
                                     .formatted(now.megabytes(), before.megabytes()));
                     run.audit();
-                    run.assertNothingLost();
                 });
     }
 
-    private static void register(HostsRun run, int first, int end, int instances)
+    private static void register(HostsSetup run, int first, int end, int instances)
             throws IOException {
         Path calls =
                 Files.writeString(
@@ -91,18 +98,14 @@ class DriverFiguresIT {
      * The seconds from the command to the end of the last step that stops no server, on hosts
      * without the driver's files.
      */
-    private static double prepare(HostsRun run, Path release) throws IOException {
+    private static double prepare(HostsSetup run, Path release) throws IOException {
         for (int host : Hosts.NUMBERS) {
             run.hosts.on(host, "while pgrep -f '[n]acos-upgrade/'; do sleep 1; done");
             run.hosts.on(host, "rm -rf /opt/nacos-upgrade /opt/nacos-2");
         }
-        Files.deleteIfExists(run.driver.folder().resolve(FILE));
+
         run.driver.use(release);
-        run.driver.init(
-                "--member=" + Hosts.SERVERS.get(0),
-                "--ssh=operator",
-                "--ssh-config=" + run.hosts.sshConfig(),
-                "--nacos2=" + run.supplies.nacos2());
+        run.init(run.row.to());
         long began = System.nanoTime();
         // the earlier release cannot pause after the step prove
         run.driver.killWhen(
@@ -117,7 +120,7 @@ class DriverFiguresIT {
     }
 
     /** The step stop-companion has a full gate in both releases, and nothing else to do here. */
-    private static Gate gate(HostsRun run, Path release) throws IOException {
+    private static Gate gate(HostsSetup run, Path release) throws IOException {
         run.driver.use(release);
         AtomicLong began = new AtomicLong();
         AtomicLong ended = new AtomicLong();
@@ -149,7 +152,7 @@ class DriverFiguresIT {
         return new Gate((ended.get() - began.get()) / 1e9, kilobytes.get() / 1024);
     }
 
-    private static void print(HostsRun run, String what, double seconds, double earlier) {
+    private static void print(HostsSetup run, String what, double seconds, double earlier) {
         String figure =
                 String.format(
                         Locale.ROOT,

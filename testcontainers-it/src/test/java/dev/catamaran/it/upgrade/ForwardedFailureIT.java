@@ -37,8 +37,8 @@ class ForwardedFailureIT {
     void aServerThatForwardsAWritePassesALongFailureOnAs200() throws Exception {
         SuppliedNacos nacos =
                 new SuppliedNacos(
-                        NacosDistribution.open(HostsSupplies.archive("1.4.2")),
-                        HostsSupplies.path("catamaran.it.nacos1-java", "").resolve("bin/java"));
+                        NacosDistribution.open(Supplies.archive("1.4.2")),
+                        Supplies.path("catamaran.it.nacos1-java", "").resolve("bin/java"));
         List<String> addresses = Addresses.free(4);
         try (MariaDb database = MariaDb.start();
                 ServerCluster cluster =

@@ -9,43 +9,45 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The part of {@link HostsApplications} with the SDK of 2.x: providers, a consumer, a listener. */
+/** The part of {@link Workload} with the SDK of 2.x: providers, a consumer, a listener. */
 final class GrpcApplications {
     static final List<String> SERVICES =
-            Applications.SERVICES.stream().map(name -> "grpc-" + name).toList();
+            Workload.SERVICES.stream().map(name -> "grpc-" + name).toList();
 
     /** A gRPC client has one instance in a service, so each provider is a client of its own. */
-    private static final int PROVIDERS = HostsApplications.STEADY_INSTANCES / SERVICES.size();
+    private static final int PROVIDERS = Workload.STEADY_INSTANCES / SERVICES.size();
 
     private final NacosClient consumer;
     private final Set<String> steady = new TreeSet<>();
     private final Map<String, List<NacosClient.Instance>> view = new ConcurrentHashMap<>();
-    private final AtomicLong delivered = new AtomicLong();
 
-    /** {@code onList} gets every list that the consumer is told of. */
+    /** The callbacks get each value of the config, and by service each steady IP and each list. */
     GrpcApplications(
             Path folder,
             Map<String, String> login,
             String config,
-            Consumer<List<NacosClient.Instance>> onList)
+            Consumer<Optional<String>> onConfig,
+            BiConsumer<String, String> onRegistered,
+            BiConsumer<String, List<NacosClient.Instance>> onList)
             throws IOException {
-        System.setProperty("com.alibaba.nacos.client.local.ip", Hosts.APPLICATIONS_IP);
+        System.setProperty("com.alibaba.nacos.client.local.ip", Workload.IP);
         consumer =
                 NacosClient.connect(
-                        WholeUpgradeIT.CLIENT_2, Hosts.ENDPOINTS, folder.resolve("grpc"), login);
+                        Workload.CLIENT_2, Workload.ENDPOINTS, folder.resolve("grpc"), login);
         for (int n = 1; n <= PROVIDERS; n++) {
             NacosClient provider = newClient();
             for (String service : SERVICES) {
                 String ip = steadyIp(SERVICES.indexOf(service), n);
-                HostsApplications.untilAcknowledged(
-                        () -> provider.registerEphemeral(service, ip, 8080));
+                Workload.untilAcknowledged(() -> provider.registerEphemeral(service, ip, 8080));
                 steady.add(ip + ":8080");
+                onRegistered.accept(service, ip);
             }
         }
         // a subscriber of Nacos 2.2 can miss an instance that is replicated at the same moment
@@ -55,16 +57,16 @@ final class GrpcApplications {
                     service,
                     instances -> {
                         view.put(service, instances);
-                        onList.accept(instances);
+                        onList.accept(service, instances);
                     });
         }
         NacosConfigClient.connect(
-                        WholeUpgradeIT.CLIENT_2,
-                        Hosts.ENDPOINTS,
+                        Workload.CLIENT_2,
+                        Workload.ENDPOINTS,
                         folder.resolve("grpc-reader"),
-                        Hosts.APPLICATIONS_IP,
+                        Workload.IP,
                         login)
-                .listen(config, value -> delivered.set(Long.parseLong(value.orElse("0"))));
+                .listen(config, onConfig);
         await("the gRPC consumer to see every instance")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> missing().isEmpty());
@@ -74,13 +76,9 @@ final class GrpcApplications {
         return "127.14.%d.%d".formatted(service, provider);
     }
 
-    List<String> steadyIps() {
-        return steady.stream().map(address -> address.replace(":8080", "")).toList();
-    }
-
     /** A client with a connection of its own. */
     NacosClient newClient() throws IOException {
-        return consumer.another(Hosts.ENDPOINTS);
+        return consumer.another(Workload.ENDPOINTS);
     }
 
     /** The consumer's instances of all services. */
@@ -95,10 +93,5 @@ final class GrpcApplications {
                 .filter(one -> one.healthy() && one.enabled())
                 .forEach(one -> missing.remove(one.address()));
         return List.copyOf(missing);
-    }
-
-    /** The config's last value at the listener. */
-    long delivered() {
-        return delivered.get();
     }
 }

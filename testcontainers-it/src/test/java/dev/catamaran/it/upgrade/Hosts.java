@@ -16,21 +16,8 @@ final class Hosts implements AutoCloseable {
 
     static final List<Integer> NUMBERS = List.of(1, 2, 3);
 
-    /** The applications of the container tests are started with other values for these three. */
-    static final List<String> SERVERS =
-            NUMBERS.stream()
-                    .map(n -> System.getProperty("catamaran.it.server" + n, ip(n) + ":8848"))
-                    .filter(server -> !server.isEmpty())
-                    .toList();
-
-    /** What the clients are given: the servers, or a load balancer in front of them. */
-    static final List<String> ENDPOINTS =
-            List.of(
-                    System.getProperty("catamaran.it.endpoints", String.join(",", SERVERS))
-                            .split(",", -1));
-
-    static final String APPLICATIONS_IP =
-            System.getProperty("catamaran.it.applications", "10.42.0.2");
+    static final List<String> SERVERS = NUMBERS.stream().map(n -> ip(n) + ":8848").toList();
+    static final String APPLICATIONS_IP = "10.42.0.2";
 
     static final String OPERATOR_IP = "10.42.0.1";
     static final String ADMIN = "nacos";
@@ -51,7 +38,7 @@ final class Hosts implements AutoCloseable {
     }
 
     void up(List<String> options) throws IOException {
-        execute(new ProcessBuilder(script("up", options)));
+        execute(new ProcessBuilder(script("up", options)), folder.resolveSibling("setup.log"));
     }
 
     /** Shuts all hosts down, and returns when they begin to boot. */
@@ -128,6 +115,15 @@ final class Hosts implements AutoCloseable {
     /** Runs a command to its end, and returns its output; it must exit with 0. */
     static String execute(ProcessBuilder command) throws IOException {
         Path output = Files.createTempFile("hosts", ".log");
+        try {
+            return execute(command, output);
+        } finally {
+            Files.delete(output);
+        }
+    }
+
+    /** The same with the output in a file, which can be followed meanwhile. */
+    static String execute(ProcessBuilder command, Path output) throws IOException {
         Process process = command.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             process.getOutputStream().close();
@@ -139,7 +135,6 @@ final class Hosts implements AutoCloseable {
             return text;
         } finally {
             process.destroyForcibly();
-            Files.delete(output);
         }
     }
 

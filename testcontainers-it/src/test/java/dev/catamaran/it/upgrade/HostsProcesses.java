@@ -2,21 +2,21 @@ package dev.catamaran.it.upgrade;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Samples the processes of the hosts and of the test, for secrets and for Nacos 1.x servers. */
+/** Samples the processes of the hosts for Nacos 1.x servers. */
 final class HostsProcesses {
 
     private static final String NACOS_1_JAR = "\0/opt/nacos/target/nacos-server.jar\0";
 
     private final Hosts hosts;
-    private final ProcessArguments arguments;
+    private final ProcessArguments arguments = new ProcessArguments(Map.of());
     private final Set<String> nacos1 = new ConcurrentSkipListSet<>();
 
-    HostsProcesses(Hosts hosts, ProcessArguments arguments) {
+    HostsProcesses(Hosts hosts) {
         this.hosts = hosts;
-        this.arguments = arguments;
     }
 
     void sample() throws IOException {
@@ -31,7 +31,6 @@ final class HostsProcesses {
                 }
             }
         }
-        ProcessHandle.current().descendants().forEach(arguments::read);
     }
 
     /** Every Nacos 1.x process that was seen. */

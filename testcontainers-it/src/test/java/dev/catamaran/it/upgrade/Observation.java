@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /**
- * One thing that {@link HostsApplications} did or saw. Times are epoch milliseconds.
+ * One thing that {@link Workload} did or saw. Times are epoch milliseconds.
  *
  * @param server the server that answered, the protocol of a client that chose one, or empty
  * @param problems the errors of a call, or the instances that a list lacked
@@ -30,6 +30,10 @@ record Observation(
         CONFIG_DELIVERY,
         /** A server's answer for the config; wrong if it is absent or 5 s behind a publish. */
         CONFIG_READ,
+        /** A listener was told that its config is gone, or a beta reached the wrong address. */
+        CONFIG_WRONG,
+        /** An instance or a config showed later than the {@link Timeline} allows. */
+        DEADLINE,
         /** A registration and a deregistration; each problem is a failed call. */
         DEPLOYMENT,
         /** The instances that a consumer's or a server's list had more than once. */
@@ -55,6 +59,7 @@ record Observation(
     }
 
     static final String NACOS = "Nacos";
+    static final String MEMBER = "member";
     static final String HTTP = "HTTP";
     static final String GRPC = "gRPC";
 

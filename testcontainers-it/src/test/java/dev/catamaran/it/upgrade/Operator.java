@@ -1,6 +1,5 @@
 package dev.catamaran.it.upgrade;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.Distribution;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -94,10 +92,16 @@ final class Operator implements AutoCloseable {
         }
     }
 
-    /** Starts {@code catamaran upgrade}, or its rollback, on the file as it is now. */
-    Tool start(String... arguments) throws IOException {
+    /** Writes the upgrade file as it is now. */
+    Path write() throws IOException {
         Path yaml = folder.resolve("upgrade.yaml");
         JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValue(yaml, file);
+        return yaml;
+    }
+
+    /** Starts {@code catamaran upgrade}, or its rollback. */
+    Tool start(String... arguments) throws IOException {
+        Path yaml = write();
         List<String> all = new ArrayList<>(List.of("upgrade"));
         all.addAll(List.of(arguments));
         all.add(yaml.toString());
@@ -117,33 +121,19 @@ final class Operator implements AutoCloseable {
         }
     }
 
-    /** Runs the driver, and kills it once the condition holds. */
-    void runAndKill(Callable<Boolean> when, String... arguments) throws IOException {
-        while (true) {
-            try (Tool driver = start(arguments)) {
-                await("the moment to kill the driver")
-                        .atMost(LIMIT)
-                        .until(() -> !driver.process().isAlive() || when.call());
-                boolean runs = driver.process().isAlive();
-                driver.process().destroyForcibly();
-                System.out.println(driver.text() + (runs ? "KILLED" : ""));
-                if (runs || !awaitsRetry()) {
-                    assertThat(runs).as(driver::text).isTrue();
-                    return;
-                }
-            }
-        }
-    }
-
     static boolean awaitsRetry() throws IOException {
         String signal = System.getProperty(RETRY, "");
         if (signal.isEmpty()) {
             return false;
         }
-        System.out.println("UNEXPECTED END; create " + signal + " to run the driver again");
+        System.out.println(
+                "UNEXPECTED END; create "
+                        + signal
+                        + " to run the driver again, or write stop into it");
         await().atMost(LIMIT).until(() -> Files.exists(Path.of(signal)));
+        boolean stop = Files.readString(Path.of(signal)).contains("stop");
         Files.delete(Path.of(signal));
-        return true;
+        return !stop;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.catamaran.it.upgrade;
 
 import static dev.catamaran.it.upgrade.ExpectedInstances.PORT;
-import static dev.catamaran.it.upgrade.HostsApplications.untilAcknowledged;
+import static dev.catamaran.it.upgrade.Workload.untilAcknowledged;
 
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosClient;
@@ -28,9 +28,13 @@ record OperatorEdits(String service, String offlineIp, String reweightedIp) {
     void apply(NacosClient provider, NacosApi server) {
         untilAcknowledged(() -> provider.registerEphemeral(service, offlineIp, PORT));
         untilAcknowledged(() -> get(server, INSTANCE, Map.of("ip", offlineIp)));
-        put(server, INSTANCE, Map.of("ip", offlineIp, "enabled", "false"));
+        takeOffline(server);
         put(server, INSTANCE, Map.of("ip", reweightedIp, "weight", "" + WEIGHT));
         put(server, SERVICE, Map.of("protectThreshold", "" + THRESHOLD, "metadata", "team=a"));
+    }
+
+    void takeOffline(NacosApi server) {
+        put(server, INSTANCE, Map.of("ip", offlineIp, "enabled", "false"));
     }
 
     /** The edits that are not in force at a server. */

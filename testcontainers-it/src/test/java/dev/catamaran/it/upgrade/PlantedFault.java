@@ -78,7 +78,7 @@ enum PlantedFault {
      * When the server first ended or, with the wrong secret, first answered; {@link
      * Recording#NEVER} if the fault never took effect.
      */
-    long harmBegan(Hosts hosts, HostsFigures figures) throws IOException {
+    long harmBegan(Hosts hosts, Figures figures) throws IOException {
         long first = Recording.NEVER;
         for (int host : Hosts.NUMBERS) {
             for (String time : hosts.on(host, "cat " + TIMES).lines().toList()) {

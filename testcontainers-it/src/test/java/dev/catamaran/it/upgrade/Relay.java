@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -30,19 +31,19 @@ final class Relay implements Closeable {
     /** The client connects to the ports that it is given, and to those {@code portOffset} above. */
     Relay(List<String> servers, int portOffset) throws IOException {
         for (String server : servers) {
-            int target = Integer.parseInt(server.substring(server.indexOf(':') + 1));
+            URI target = URI.create("//" + server);
             addresses.add("127.0.0.1:" + listenInPair(target, portOffset));
         }
     }
 
     /** Returns the lower port, at which a gRPC client logs in over HTTP. */
-    private int listenInPair(int target, int portOffset) throws IOException {
+    private int listenInPair(URI target, int portOffset) throws IOException {
         for (int tries = 1; ; tries++) {
-            ServerSocket upper = listen(0, target + portOffset);
+            ServerSocket upper = listen(0, target.getHost(), target.getPort() + portOffset);
             int port = upper.getLocalPort() - portOffset;
             try {
                 if (portOffset != 0) {
-                    listen(port, target);
+                    listen(port, target.getHost(), target.getPort());
                 }
                 return port;
             } catch (BindException taken) {
@@ -54,10 +55,10 @@ final class Relay implements Closeable {
         }
     }
 
-    private ServerSocket listen(int port, int target) throws IOException {
+    private ServerSocket listen(int port, String host, int target) throws IOException {
         ServerSocket listener = new ServerSocket(port, 0, LOOPBACK);
         listeners.add(listener);
-        inThread(() -> accept(listener, target));
+        inThread(() -> accept(listener, host, target));
         return listener;
     }
 
@@ -82,7 +83,7 @@ final class Relay implements Closeable {
         }
     }
 
-    private void accept(ServerSocket listener, int target) throws IOException {
+    private void accept(ServerSocket listener, String host, int target) throws IOException {
         while (!silent || crashed) {
             Socket client = listener.accept();
             if (crashed) {
@@ -91,7 +92,7 @@ final class Relay implements Closeable {
             }
             sockets.add(client);
             try {
-                Socket server = new Socket(LOOPBACK, target);
+                Socket server = new Socket(host, target);
                 sockets.add(server);
                 inThread(() -> copy(client, server));
                 inThread(() -> copy(server, client));

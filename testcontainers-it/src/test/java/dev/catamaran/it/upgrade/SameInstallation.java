@@ -1,6 +1,6 @@
 package dev.catamaran.it.upgrade;
 
-import static dev.catamaran.it.upgrade.HostsDriver.FILE;
+import static dev.catamaran.it.upgrade.DriverCli.FILE;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -34,18 +34,18 @@ final class SameInstallation {
                 while pgrep -x java; do sleep 1; done; /usr/local/bin/nacos-watchdog' >/dev/null 2>&1
             """;
 
-    private final HostsRun run;
+    private final HostsSetup run;
     private final List<Integer> hosts;
     private final List<String> before;
     private List<String> gateways;
 
     /** Reads the hosts before the upgrade. */
-    SameInstallation(HostsRun run, List<Integer> hosts) throws IOException {
+    SameInstallation(HostsSetup run, List<Integer> hosts) throws IOException {
         this.run = run;
         this.hosts = hosts;
         this.before = onAll(SET_UP);
         this.gateways = onAll(GATEWAY);
-        run.driver.keepLayout();
+
         // in a file, since the test looks for secrets in the arguments of all processes
         Path login =
                 Files.writeString(
@@ -72,7 +72,7 @@ final class SameInstallation {
         run.stopApplications();
         List<String> content = content();
         run.driver.expect(5, "upgrade", "cleanup", FILE);
-        run.driver.expect(0, "upgrade", "cleanup", FILE, "--backups", "--old-release", "--yes");
+        run.cleanUp();
         run.note("rebooting");
         run.hosts.reboot();
         awaitContent(content);
@@ -104,7 +104,7 @@ final class SameInstallation {
                 .until(this::content, expected::equals);
     }
 
-    private void assertDependentsKeptRunning() throws IOException {
+    void assertDependentsKeptRunning() throws IOException {
         run.softly
                 .assertThat(onAll(GATEWAY))
                 .as("the dependent units' processes")

@@ -64,12 +64,12 @@ class ShortDriverIT {
             String service = HomeOf14.known("orders", cluster.nodes());
             await().atMost(LIMIT).until(() -> registers(cluster.node(0), service));
 
-            try (NacosClient client1 = connect(WholeUpgradeIT.CLIENT_1, cluster)) {
+            try (NacosClient client1 = connect(Workload.CLIENT_1, cluster)) {
                 SteadyApplication overHttp = SteadyApplication.start(client1, "over-http");
                 operator.run(0, "--until", "mirroring");
 
                 // Nacos 1.x serves no gRPC, and can itself lose a write when a server stops
-                try (NacosClient client2 = connect(WholeUpgradeIT.CLIENT_2, cluster)) {
+                try (NacosClient client2 = connect(Workload.CLIENT_2, cluster)) {
                     SteadyApplication overGrpc = SteadyApplication.start(client2, "over-grpc");
                     finishUnderWrites(operator, cluster, service);
                     for (SteadyApplication application : List.of(overHttp, overGrpc)) {

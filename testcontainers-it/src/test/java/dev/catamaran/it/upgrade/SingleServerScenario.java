@@ -1,15 +1,13 @@
 package dev.catamaran.it.upgrade;
 
-import static dev.catamaran.it.upgrade.HostsDriver.FILE;
+import static dev.catamaran.it.upgrade.DriverCli.FILE;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Takes a single server to a target and back while applications write, and again while none does.
- */
-record SingleServerScenario(ClusterRun run, String server, String version, String target) {
+/** The steps of a scenario with a single server, whose history, betas and users must stay too. */
+record SingleServerScenario(ClusterRun run, Scenario row) {
 
     private static final String PARTS = "--include=naming,configs,namespaces";
 
@@ -42,10 +40,6 @@ record SingleServerScenario(ClusterRun run, String server, String version, Strin
             call GET 'auth/permissions?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
             """;
 
-    SingleServerScenario(ClusterRun run, String server, String version) {
-        this(run, server, version, "2.5.1");
-    }
-
     private static final String READ_DEFAULT_NAMESPACE =
             """
             for name in application.yaml large.txt %E8%AE%A2%E5%8D%95.yaml; do
@@ -55,39 +49,42 @@ record SingleServerScenario(ClusterRun run, String server, String version, Strin
 
     private String shell(String script) throws IOException {
         ProcessBuilder bash =
-                run.asOperator(List.of("bash", "-ec", CALL.formatted(server) + script));
+                run.asOperator(
+                        List.of("bash", "-ec", CALL.formatted(run.servers().get(0)) + script));
         bash.environment().put("PASSWORD", Logins.PASSWORD);
         return Hosts.execute(bash);
     }
 
-    /** Upgrades once, with these options of {@code upgrade init}, and returns what must stay. */
-    String upgrade(String... options) throws IOException {
+    void play() throws IOException {
         shell(SEED);
         String kept = shell(READ);
         run.softly
                 .assertThat(kept)
                 .contains("beta-value", Logins.APPLICATION)
                 .doesNotStartWith("0");
-        run.probe("before");
-        run.driver.init(options);
-
-        long from = System.currentTimeMillis();
-        run.softly.assertThat(run.upgradeDirectly()).contains("no server answered for");
-        run.noteFigures("the upgrade", from);
-        // the server starts empty, and each instance returns with its next heartbeat
-        run.softly
-                .assertThat(run.figures().since(from).instanceSecondsMissingPer100())
-                .as("missed instance-seconds per 100 instances, at a heartbeat every 5 s")
-                .isLessThanOrEqualTo(100 * 5);
-        run.assertRelease(target);
+        if (row.has("paused-job")) {
+            // that release takes "prove" for the subcommand of this name
+            run.pauseReleasedJob("backup");
+        }
+        if (row.direction().equals("undo")) {
+            run.undo();
+        }
+        run.softly.assertThat(run.upgrade(row.to())).contains("no server answered for");
         run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
-        run.assertNothingLostOrWrong();
-        return kept;
+        if (row.direction().equals("rollback")) {
+            rollBackAndUpgradeAgain(kept);
+        }
+        if (!row.then().isEmpty()) {
+            run.init(row.then());
+            // this file has replaced nothing yet, although the first upgrade has left a way back
+            run.driver.expect(3, "upgrade", "rollback", FILE, "--yes");
+            run.upgrade(row.then());
+        }
     }
 
-    /** Plays all of it. */
-    void play(String... options) throws IOException {
-        String kept = upgrade(options);
+    /** The writes end first, so that the records can be compared. */
+    private void rollBackAndUpgradeAgain(String kept) throws IOException {
+        String server = run.servers().get(0);
 
         run.endWrites();
         run.driver
@@ -96,7 +93,7 @@ record SingleServerScenario(ClusterRun run, String server, String version, Strin
                 .lines()
                 .filter(line -> line.startsWith("  done in"))
                 .forEach(run::note);
-        run.assertRelease(version);
+        run.assertRelease(row.from());
         run.probe("after the rollback");
         run.softly
                 .assertThat(shell(READ))
@@ -117,7 +114,7 @@ record SingleServerScenario(ClusterRun run, String server, String version, Strin
                 run.driver.run(
                         login, running -> {}, "verify", "before.jsonl", "http://" + server, PARTS);
         verify.text().lines().forEach(run::note);
-        if (target.startsWith("3.")) {
+        if (row.to().startsWith("3.")) {
             // the export also has the copies that the first Nacos 3 left under the ID public
             run.softly
                     .assertThat(verify.text().lines().filter(line -> line.matches("[-+~] .*")))
@@ -126,6 +123,5 @@ record SingleServerScenario(ClusterRun run, String server, String version, Strin
         } else {
             run.softly.assertThat(verify.awaitExit()).as("verify").isZero();
         }
-        run.assertNothingLost();
     }
 }

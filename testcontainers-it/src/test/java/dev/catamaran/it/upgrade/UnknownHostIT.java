@@ -62,7 +62,7 @@ class UnknownHostIT {
         for (int i = 0; i < CLIENTS; i++) {
             try (NacosConfigClient client =
                     NacosConfigClient.connect(
-                            WholeUpgradeIT.CLIENT_1,
+                            Workload.CLIENT_1,
                             servers,
                             folder.resolve("client-" + i),
                             "127.0.0.1",

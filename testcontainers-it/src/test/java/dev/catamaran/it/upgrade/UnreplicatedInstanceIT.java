@@ -37,8 +37,8 @@ class UnreplicatedInstanceIT {
     void aStoppingServerDoesNotReplicateWhatItHasJustAcknowledged() throws Exception {
         SuppliedNacos nacos =
                 new SuppliedNacos(
-                        NacosDistribution.open(HostsSupplies.archive("1.4.8")),
-                        HostsSupplies.path("catamaran.it.nacos1-java", "").resolve("bin/java"));
+                        NacosDistribution.open(Supplies.archive("1.4.8")),
+                        Supplies.path("catamaran.it.nacos1-java", "").resolve("bin/java"));
         try (MariaDb database = MariaDb.start();
                 ServerCluster cluster = ClusterPlan.of(nacos.on(database), 2).prepare()) {
             cluster.start();

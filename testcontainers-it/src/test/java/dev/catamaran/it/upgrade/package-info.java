@@ -1,9 +1,5 @@
 /**
- * The whole upgrade on supplied Nacos servers, with applications running. The shell ({@link
- * dev.catamaran.it.upgrade.UpgradeRun}) records what happened, and pure judges read the {@link
- * dev.catamaran.history.instances.Recording}.
+ * Upgrades of real Nacos servers. {@link dev.catamaran.it.upgrade.ScenarioIT} runs the table of
+ * scenarios; the other tests each look at one part of an upgrade.
  */
-@NullMarked
 package dev.catamaran.it.upgrade;
-
-import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.history.instances.Recording.Span;
+import dev.catamaran.history.instances.Violation;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.server.NacosConfigClient;
@@ -24,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,12 +40,25 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The applications of a run on {@link Hosts}. They are a process of their own, because they have
- * their own network namespace. The process writes an {@link Observation} per line, and reads
- * requests from standard input: {@code audit}, {@code probe STAGE}, {@link #GRPC}, {@link #EDIT} or
- * {@link #END_WRITES}.
+ * The applications of every scenario. They are a process of their own, because they have their own
+ * network namespace. The process writes an {@link Observation} per line, and reads requests from
+ * standard input: {@code audit}, {@code probe STAGE}, {@link #GRPC}, {@link #EDIT} or {@link
+ * #END_WRITES}.
  */
-final class HostsApplications {
+final class Workload {
+
+    static final String CLIENT_1 = "1.4.7";
+    static final String CLIENT_2 = "2.5.2";
+
+    static final List<String> SERVERS =
+            List.of(System.getProperty("workload.servers", "").split(",", -1));
+
+    /** What the clients are given: the servers, or a load balancer in front of them. */
+    static final List<String> ENDPOINTS =
+            List.of(System.getProperty("workload.endpoints", "").split(",", -1));
+
+    /** Where the servers reach the applications. */
+    static final String IP = System.getProperty("workload.ip", "");
 
     static final int STEADY_INSTANCES = 60;
     static final String OBSERVATIONS = "observations.jsonl";
@@ -51,9 +67,18 @@ final class HostsApplications {
     static final String EDIT = "edit instances and services";
     static final String END_WRITES = "end the writes";
 
-    private static final List<String> SERVICES = Applications.SERVICES;
-    private static final List<String> STORES = PersistentWriter.SERVICES;
-    private static final String CONFIG = "application.yaml";
+    /** Their hashes are consecutive, so every server owns some whether two or three are up. */
+    static final List<String> SERVICES =
+            List.of("app-0", "app-1", "app-2", "app-3", "app-4", "app-5");
+
+    private static final List<String> STORES = List.of("store-0", "store-1", "store-2");
+
+    /**
+     * Servers check persistent instances on their own loopback, where 8080 is the console of 3.x.
+     */
+    private static final int STORE_PORT = 7070;
+
+    static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
@@ -64,9 +89,9 @@ final class HostsApplications {
 
     private final Recorder clock = new Recorder();
     private final PrintWriter observations;
-    private final List<NacosApi> servers = Hosts.SERVERS.stream().map(NacosApi::new).toList();
-    private final List<NacosApi> endpoints = Hosts.ENDPOINTS.stream().map(NacosApi::new).toList();
-    private final HostsProbes probes;
+    private final List<NacosApi> servers = SERVERS.stream().map(NacosApi::new).toList();
+    private final List<NacosApi> endpoints = ENDPOINTS.stream().map(NacosApi::new).toList();
+    private final Probes probes;
     private final NacosClient provider;
     private final NacosClient consumer;
     private final NacosConfigClient publisher;
@@ -86,31 +111,44 @@ final class HostsApplications {
     /** Each acknowledged value of the config, by the time of its acknowledgement. */
     private final NavigableMap<Long, Long> publishedAt = new ConcurrentSkipListMap<>();
 
+    private final AtomicLong deliveredByGrpc = new AtomicLong();
+
+    /** Only what an audit has found is deregistered, since that could otherwise hide a loss. */
+    private final Queue<Instance> audited = new ConcurrentLinkedQueue<>();
+
+    private final Queue<Instance> deregistered = new ConcurrentLinkedQueue<>();
+    private final Timeline timeline = new Timeline();
+    private final Scenario row;
+    private final boolean heavy;
+    private final Duration writePause;
     private final Path folder;
     private final Map<String, String> login;
     private volatile GrpcApplications grpc;
+    private volatile boolean pollsGrpc;
     private volatile boolean writing = true;
     private int writes;
     private int grpcWrites;
     private long lastSample;
 
-    /** Arguments: the folder, whether logins are on, and the pause between persistent writes. */
+    /** Arguments: the folder, and the scenario's line. */
     public static void main(String[] arguments) throws IOException {
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
         Path folder = Path.of(arguments[0]);
         try (PrintWriter out =
                         new PrintWriter(Files.newBufferedWriter(folder.resolve(OBSERVATIONS)));
                 Background background = new Background()) {
-            HostsApplications applications =
-                    new HostsApplications(folder, Boolean.parseBoolean(arguments[1]), out);
-            applications.start(background, Duration.parse(arguments[2]));
-            applications.serveRequests(background, Duration.parse(arguments[2]));
+            Workload applications = new Workload(folder, Scenario.parse(arguments[1]), out);
+            applications.start(background);
+            applications.serveRequests(background);
         }
     }
 
-    private HostsApplications(Path folder, boolean logins, PrintWriter observations)
-            throws IOException {
+    private Workload(Path folder, Scenario row, PrintWriter observations) throws IOException {
         this.observations = observations;
+        this.row = row;
+        heavy = row.has("heavy");
+        writePause = Duration.ofMillis(heavy ? 500 : 2_000);
+        boolean logins = row.hasLogins();
         String token = "";
         if (logins) {
             servers.forEach(Logins::awaitGrants);
@@ -119,73 +157,201 @@ final class HostsApplications {
                 server.useToken(token);
             }
         }
-        probes = new HostsProbes(token);
+        probes = new Probes(token, row);
         this.folder = folder;
         login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
-        String version = WholeUpgradeIT.CLIENT_1;
-        provider = NacosClient.connect(version, Hosts.ENDPOINTS, folder.resolve("naming"), login);
+        String version = CLIENT_1;
+        provider = NacosClient.connect(version, ENDPOINTS, folder.resolve("naming"), login);
         // Servers push to this address; the client's default is outside the namespace.
-        System.setProperty("com.alibaba.nacos.client.naming.local.ip", Hosts.APPLICATIONS_IP);
-        consumer = provider.another(Hosts.ENDPOINTS);
-        for (String server : Hosts.ENDPOINTS) {
+        System.setProperty("com.alibaba.nacos.client.naming.local.ip", IP);
+        consumer = provider.another(ENDPOINTS);
+        for (String server : ENDPOINTS) {
             writers.add(provider.another(List.of(server)));
         }
         publisher =
-                NacosConfigClient.connect(
-                        version,
-                        Hosts.ENDPOINTS,
-                        folder.resolve("writer"),
-                        Hosts.APPLICATIONS_IP,
-                        login);
+                NacosConfigClient.connect(version, ENDPOINTS, folder.resolve("writer"), IP, login);
         listener =
-                NacosConfigClient.connect(
-                        version,
-                        Hosts.ENDPOINTS,
-                        folder.resolve("reader"),
-                        Hosts.APPLICATIONS_IP,
-                        login);
+                NacosConfigClient.connect(version, ENDPOINTS, folder.resolve("reader"), IP, login);
     }
 
-    private void start(Background background, Duration writePause) throws IOException {
+    private void start(Background background) throws IOException {
         for (int i = 0; i < STEADY_INSTANCES; i++) {
             Instance instance = instance(SERVICES, 11, i);
-            Map<String, String> metadata = i == 0 ? HostsProbes.longMetadata("steady") : Map.of();
+            Map<String, String> metadata =
+                    i == 0 && row.acceptsAnyParameter() ? Probes.longMetadata("steady") : Map.of();
             untilAcknowledged(
                     () ->
                             provider.registerEphemeral(
                                     instance.service(), instance.ip(), PORT, metadata));
             steady.add(instance);
-            expected.registeredSteady(instance.ip(), clock.now());
+            registeredSteady(instance.service(), instance.ip(), Observation.HTTP);
         }
         for (String service : SERVICES) {
             consumer.subscribe(
                     service,
                     instances -> {
                         consumerView.put(service, instances);
-                        check(Observation.HTTP, clock.now(), instances);
+                        heard(Observation.HTTP, service, instances);
                     });
         }
-        listener.listen(CONFIG, value -> delivered.set(Long.parseLong(value.orElse("0"))));
+        listener.listen(CONFIG, value -> heard(delivered, value));
         // The servers may still be cold or electing a leader, which is not what a run measures.
         untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
         // An update runs other code than that insert, and the first one can take seconds too.
         untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
         for (NacosClient writer : writers) {
-            untilAcknowledged(() -> writer.register("first-write", "127.20.0.1", PORT, Map.of()));
+            untilAcknowledged(
+                    () -> writer.register("first-write", "127.20.0.1", STORE_PORT, Map.of()));
         }
         await("the consumer to see every instance")
                 .atMost(START_LIMIT)
                 .until(() -> missingAtConsumer().isEmpty());
+        if (heavy) {
+            takeOneOffline();
+            startBetas(background);
+            background.repeat(Duration.ofMillis(500), this::watchCluster);
+            background.repeat(Duration.ofMillis(500), this::checkListeners);
+        }
         lastSample = clock.now();
         background.repeat(Duration.ofMillis(250), this::sampleConsumer);
-        Deployments deployments =
-                new Deployments(Observation.HTTP, List.of(provider), SERVICES, 12, expected);
-        background.repeat(CHANGE_PAUSE, () -> write(deployments.next()));
+        deploy(background, Observation.HTTP, List.of(provider));
         background.repeat(CHANGE_PAUSE, this::publish);
         background.repeat(writePause, this::writePersistent);
-        endpoints.forEach(server -> background.repeat(Duration.ofSeconds(1), () -> poll(server)));
+        endpoints.forEach(
+                server ->
+                        background.repeat(
+                                Duration.ofMillis(heavy ? 400 : 1_000), () -> poll(server)));
         endpoints.forEach(
                 server -> background.repeat(Duration.ofSeconds(1), () -> readConfig(server)));
+    }
+
+    private void deploy(Background background, String protocol, List<NacosClient> clients) {
+        Deployments deployments = new Deployments(protocol, clients, heavy, expected, timeline);
+        background.repeat(
+                CHANGE_PAUSE.dividedBy(heavy ? 2 : 1), () -> write(deployments.next(background)));
+    }
+
+    private void registeredSteady(String service, String ip, String protocol) {
+        long now = clock.now();
+        expected.registeredSteady(ip, now);
+        timeline.registered(service, ip, protocol, new Span(now, now));
+    }
+
+    private void heard(String consumer, String service, List<NacosClient.Instance> list) {
+        long now = clock.now();
+        check(consumer, "", now, list);
+        if (heavy) {
+            timeline.listed(consumer, service, new Span(now, now), list);
+        }
+    }
+
+    private void heard(AtomicLong last, Optional<String> value) {
+        if (last.getAndSet(Long.parseLong(value.orElse("0"))) > 0 && value.isEmpty()) {
+            observe(
+                    Kind.CONFIG_WRONG,
+                    clock.now(),
+                    "",
+                    CONFIG,
+                    List.of("a listener got 'not found'"));
+        }
+    }
+
+    private void checkListeners() {
+        long now = clock.now();
+        Map.Entry<Long, Long> due = publishedAt.floorEntry(now - REPLICATION.toMillis());
+        // a new listener has no value yet
+        if (due != null
+                && delivered() > 0
+                && delivered() < due.getValue()
+                && !timeline.isAtNacosStop(due.getKey())) {
+            observe(
+                    Kind.DEADLINE,
+                    now,
+                    "",
+                    CONFIG,
+                    List.of("a listener lacks the value of " + Observation.time(due.getKey())));
+        }
+    }
+
+    private void watchCluster() {
+        boolean allUp = true;
+        boolean paused = false;
+        for (NacosApi server : servers) {
+            try {
+                paused |=
+                        server.get("/v1/ns/operator/switches", Map.of())
+                                .text()
+                                .contains("\"healthCheckEnabled\":false");
+                String nodes = server.get("/v1/core/cluster/nodes", Map.of()).text();
+                allUp &= nodes.split("\"state\":\"UP\"", -1).length > servers.size();
+            } catch (IOException down) {
+                allUp = false;
+            }
+        }
+        timeline.clusterSeen(allUp, paused, clock.now());
+    }
+
+    private void takeOneOffline() {
+        OperatorEdits edit = new OperatorEdits(SERVICES.get(0), "127.16.0.9", "");
+        untilAcknowledged(() -> provider.registerEphemeral(edit.service(), edit.offlineIp(), PORT));
+        // Nacos 1.x can undo an edit during the first replication of a service
+        clock.idle(Duration.ofSeconds(15));
+        edit.takeOffline(servers.get(0));
+        expected.takenOffline(edit.offlineIp(), clock.now() + REPLICATION.toMillis());
+    }
+
+    /**
+     * Publishes a beta for the applications and one for another address, and keeps reading both.
+     */
+    private void startBetas(Background background) {
+        for (String ip : List.of(IP, "127.9.9.9")) {
+            String dataId = "beta-for-" + ip;
+            Optional<String> wanted = Optional.of(ip.equals(IP) ? "beta" : "release");
+            Map<String, String> beta =
+                    Map.of("dataId", dataId, "group", "DEFAULT_GROUP", "content", "beta");
+            untilAcknowledged(() -> publisher.publish(dataId, "release"));
+            // Nacos 1.4.1 never caches a release whose beta follows at once
+            clock.idle(REPLICATION);
+            untilAcknowledged(
+                    () ->
+                            assertThat(
+                                            servers.get(0)
+                                                    .send(
+                                                            "POST",
+                                                            "/v1/cs/configs",
+                                                            beta,
+                                                            Map.of("betaIps", ip))
+                                                    .text())
+                                    .isEqualTo("true"));
+            clock.idle(REPLICATION);
+            Recorder.Call read =
+                    () -> {
+                        Optional<String> value = listener.read(dataId);
+                        if (!value.equals(wanted)) {
+                            throw new IOException(
+                                    dataId + " was read as " + value.orElse("absent"));
+                        }
+                    };
+            background.repeat(
+                    Duration.ofMillis(300),
+                    () -> observe(Kind.CONFIG_WRONG, clock.now(), "", dataId, attempt(read)));
+        }
+    }
+
+    /** Returns false if no audited instance is left. */
+    private boolean deregisterPersistent(NacosClient writer) {
+        synchronized (audited) {
+            Instance oldest = audited.poll();
+            if (oldest == null) {
+                return false;
+            }
+            acknowledged.remove(oldest);
+            if (attempt(() -> writer.deregister(oldest.service(), oldest.ip(), STORE_PORT))
+                    .isEmpty()) {
+                deregistered.add(oldest);
+            }
+            return true;
+        }
     }
 
     static void untilAcknowledged(Recorder.Call call) {
@@ -195,7 +361,7 @@ final class HostsApplications {
                 .untilAsserted(call::run);
     }
 
-    private void serveRequests(Background background, Duration writePause) throws IOException {
+    private void serveRequests(Background background) throws IOException {
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String request = STARTED; request != null; request = requests.readLine()) {
             long from = clock.now();
@@ -204,7 +370,7 @@ final class HostsApplications {
             } else if (request.startsWith("probe ")) {
                 probe(request.substring("probe ".length()));
             } else if (request.equals(GRPC)) {
-                startGrpc(background, writePause);
+                startGrpc(background);
             } else if (request.equals(EDIT)) {
                 edit();
             } else if (request.equals(END_WRITES)) {
@@ -215,16 +381,19 @@ final class HostsApplications {
         }
     }
 
-    private void startGrpc(Background background, Duration writePause) throws IOException {
+    private void startGrpc(Background background) throws IOException {
+        pollsGrpc = true;
         grpc =
                 new GrpcApplications(
-                        folder, login, CONFIG, list -> check(Observation.GRPC, clock.now(), list));
-        grpc.steadyIps().forEach(ip -> expected.registeredSteady(ip, clock.now()));
+                        folder,
+                        login,
+                        CONFIG,
+                        value -> heard(deliveredByGrpc, value),
+                        (service, ip) -> registeredSteady(service, ip, Observation.GRPC),
+                        (service, list) -> heard(Observation.GRPC, service, list));
         List<NacosClient> clients = List.of(grpc.newClient(), grpc.newClient(), grpc.newClient());
-        Deployments deployments =
-                new Deployments(Observation.GRPC, clients, GrpcApplications.SERVICES, 15, expected);
-        background.repeat(CHANGE_PAUSE, () -> write(deployments.next()));
-        background.repeat(writePause, () -> writePersistentBy(clients.get(0)));
+        deploy(background, Observation.GRPC, clients);
+        background.repeat(Duration.ofSeconds(2), () -> writePersistentBy(clients.get(0)));
     }
 
     /**
@@ -274,9 +443,9 @@ final class HostsApplications {
     }
 
     /** Records what a consumer's or a server's list must not show. */
-    private void check(String source, long time, List<NacosClient.Instance> list) {
+    private void check(String source, String role, long time, List<NacosClient.Instance> list) {
         expected.unexpected(list, time)
-                .forEach((kind, ips) -> observe(kind, time, source, "", ips));
+                .forEach((kind, ips) -> observe(kind, time, source, role, ips));
     }
 
     private List<String> missingAtConsumer() {
@@ -294,10 +463,10 @@ final class HostsApplications {
         long from = lastSample;
         lastSample = clock.now();
         observe(Kind.CONSUMER_SAMPLE, from, "", "", missingAtConsumer());
-        check(Observation.HTTP, lastSample, httpView());
+        check(Observation.HTTP, "", lastSample, httpView());
         if (grpc != null) {
             observe(Kind.GRPC_SAMPLE, from, "", "", grpc.missing());
-            check(Observation.GRPC, lastSample, grpc.view());
+            check(Observation.GRPC, "", lastSample, grpc.view());
         }
     }
 
@@ -321,7 +490,7 @@ final class HostsApplications {
 
     /** The config client tries no other server after an unknown host, and does not say so. */
     private static List<String> serversWithoutAnAddress() {
-        return Hosts.ENDPOINTS.stream()
+        return ENDPOINTS.stream()
                 .map(server -> server.substring(0, server.lastIndexOf(':')))
                 .filter(host -> new InetSocketAddress(host, 0).isUnresolved())
                 .map(host -> "no DNS record for " + host)
@@ -335,6 +504,9 @@ final class HostsApplications {
         }
         long from = clock.now();
         int number = writes++;
+        if (heavy && number % 5 < 2 && deregisterPersistent(writers.get(number % writers.size()))) {
+            return;
+        }
         Instance next = instance(STORES, 21, number);
         List<String> errors = new ArrayList<>();
         String acknowledgedBy = "";
@@ -342,10 +514,10 @@ final class HostsApplications {
             // Every service is written through every server.
             int index = (number + number / STORES.size() + i) % writers.size();
             try {
-                writers.get(index).register(next.service(), next.ip(), PORT, Map.of());
-                acknowledgedBy = Hosts.ENDPOINTS.get(index);
+                writers.get(index).register(next.service(), next.ip(), STORE_PORT, Map.of());
+                acknowledgedBy = ENDPOINTS.get(index);
             } catch (IOException e) {
-                errors.add(Hosts.ENDPOINTS.get(index) + ": " + e.getMessage());
+                errors.add(ENDPOINTS.get(index) + ": " + e.getMessage());
             }
         }
         boolean ok = !acknowledgedBy.isEmpty();
@@ -371,7 +543,7 @@ final class HostsApplications {
         long from = clock.now();
         Instance next = instance(STORES, 24, grpcWrites++);
         List<String> errors =
-                attempt(() -> client.register(next.service(), next.ip(), PORT, Map.of()));
+                attempt(() -> client.register(next.service(), next.ip(), STORE_PORT, Map.of()));
         observe(Kind.PERSISTENT_WRITE, from, Observation.GRPC, next.ip(), errors);
         if (errors.isEmpty()) {
             acknowledged.add(next);
@@ -384,14 +556,16 @@ final class HostsApplications {
         String role;
         try {
             role = role(server);
+            timeline.answered(server.address(), role, from);
         } catch (IOException down) {
+            timeline.silent(server.address(), clock.now());
             return;
         }
         List<String> missing;
         try {
-            Set<Instance> healthy = list(server, SERVICES, true);
-            if (grpc != null) {
-                healthy.addAll(list(server, GrpcApplications.SERVICES, true));
+            Set<Instance> healthy = list(server, role, SERVICES);
+            if (pollsGrpc) {
+                healthy.addAll(list(server, role, GrpcApplications.SERVICES));
             }
             missing = expected.missing(healthy.stream().map(Instance::ip).collect(toSet()), from);
         } catch (IOException refused) {
@@ -433,7 +607,7 @@ final class HostsApplications {
 
     /** The older of the values that the listeners have. */
     private long delivered() {
-        return Math.min(delivered.get(), grpc == null ? Long.MAX_VALUE : grpc.delivered());
+        return Math.min(delivered.get(), grpc == null ? Long.MAX_VALUE : deliveredByGrpc.get());
     }
 
     private static String role(NacosApi server) throws IOException {
@@ -446,8 +620,9 @@ final class HostsApplications {
                 : "member";
     }
 
-    private Set<Instance> list(NacosApi server, List<String> services, boolean healthyOnly)
+    private Set<Instance> list(NacosApi server, String role, List<String> services)
             throws IOException {
+        boolean ephemeral = !services.equals(STORES);
         Set<Instance> found = new HashSet<>();
         for (String service : services) {
             long from = clock.now();
@@ -465,11 +640,18 @@ final class HostsApplications {
                 listed.add(
                         new NacosClient.Instance(
                                 ip + ":" + PORT, healthy, host.path("enabled").asBoolean(true)));
-                if (!healthyOnly || healthy) {
+                if (!ephemeral || healthy) {
                     found.add(new Instance(service, ip));
                 }
             }
-            check(server.address(), from, listed);
+            check(
+                    server.address(),
+                    role.equals(Observation.NACOS) ? role : Observation.MEMBER,
+                    from,
+                    listed);
+            if (heavy && ephemeral) {
+                timeline.listed(server.address(), service, new Span(from, clock.now()), listed);
+            }
         }
         return found;
     }
@@ -477,6 +659,9 @@ final class HostsApplications {
     /** Checks that what was acknowledged so far has reached every server, and the listener. */
     private void audit() {
         long from = clock.now();
+        synchronized (audited) {
+            audited.clear();
+        }
         List<Instance> written = List.copyOf(acknowledged);
         long value = published.get();
         Map<String, List<String>> lacking = lacking(written);
@@ -486,6 +671,15 @@ final class HostsApplications {
             lacking = lacking(written);
         }
         lacking.forEach((ip, where) -> observe(Kind.LOST_WRITE, from, "", ip, where));
+        audited.addAll(written);
+        for (Violation late : timeline.violations()) {
+            observe(
+                    Kind.DEADLINE,
+                    late.time(),
+                    late.observer(),
+                    "",
+                    List.of(late.text(Observation::time)));
+        }
         List<String> late =
                 delivered() < value ? List.of("the listener lacks " + value) : List.of();
         observe(Kind.CONFIG_DELIVERY, from, "", CONFIG, late);
@@ -499,7 +693,14 @@ final class HostsApplications {
         Map<String, List<String>> lacking = new TreeMap<>();
         for (NacosApi server : servers) {
             Set<Instance> found = new HashSet<>();
-            boolean answered = attempt(() -> found.addAll(list(server, STORES, false))).isEmpty();
+            boolean answered =
+                    attempt(() -> found.addAll(list(server, Observation.NACOS, STORES))).isEmpty();
+            for (Instance instance : deregistered) {
+                if (found.contains(instance)) {
+                    lacking.computeIfAbsent(instance.ip(), ip -> new ArrayList<>())
+                            .add(server.address() + " (still lists it)");
+                }
+            }
             for (Instance instance : written) {
                 if (!found.contains(instance)) {
                     lacking.computeIfAbsent(instance.ip(), ip -> new ArrayList<>())
@@ -511,7 +712,7 @@ final class HostsApplications {
     }
 
     private void probe(String stage) {
-        for (String server : Hosts.SERVERS) {
+        for (String server : SERVERS) {
             probes.at(server)
                     .forEach(
                             (name, probe) -> {

@@ -8,14 +8,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class RollJudgeTest {
+class JudgeTest {
     private static Observation seen(Kind kind, long millis, String... problems) {
         return new Observation(kind, 0, millis, "", "", problems.length == 0, List.of(problems));
     }
 
     private static List<String> violationsWith(Observation one) {
-        return RollJudge.violations(
-                new HostsFigures(
+        return Judge.violations(
+                Judge.Period.ROLL,
+                new Figures(
                         List.of(
                                 seen(Kind.CONSUMER_SAMPLE, 1),
                                 seen(Kind.GRPC_SAMPLE, 1),
@@ -43,6 +44,34 @@ class RollJudgeTest {
 
     @Test
     void aPeriodWithoutObservationsFails() {
-        assertThat(RollJudge.violations(new HostsFigures(List.of()))).hasSize(3);
+        assertThat(Judge.violations(Judge.Period.ROLL, new Figures(List.of()))).hasSize(3);
+    }
+
+    @Test
+    void aStagedUpgradeReportsEveryViolation() {
+        Figures figures =
+                new Figures(
+                        List.of(
+                                seen(Kind.CONSUMER_SAMPLE, 3_001, "a"),
+                                seen(Kind.CONFIG_PUBLISH, 1, "refused"),
+                                seen(Kind.PERSISTENT_WRITE, 15_001, "refused"),
+                                seen(Kind.LISTING, 1, "a"),
+                                seen(Kind.DEADLINE, 1, "late")));
+        assertThat(Judge.violations(Judge.Period.STAGED, figures)).hasSize(5);
+        assertThat(Judge.violations(Judge.Period.STAGED_UNDO, figures)).hasSize(1);
+        assertThat(Judge.violations(Judge.Period.OUTAGE, figures)).isEmpty();
+    }
+
+    @Test
+    void aRunNeedsAuditedWritesAndMayLoseNone() {
+        assertThat(Judge.violationsOfRun(new Figures(List.of()))).hasSize(2);
+        assertThat(
+                        Judge.violationsOfRun(
+                                new Figures(
+                                        List.of(
+                                                seen(Kind.PERSISTENT_WRITE, 1),
+                                                seen(Kind.CONFIG_DELIVERY, 1),
+                                                seen(Kind.LOST_WRITE, 1, "a")))))
+                .containsExactly("lost persistent writes: 1");
     }
 }

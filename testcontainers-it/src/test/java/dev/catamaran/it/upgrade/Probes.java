@@ -18,7 +18,7 @@ import java.util.UUID;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Calls that a Nacos 1.x cluster answered in one way, and that an upgrade must not change. */
-final class HostsProbes {
+final class Probes {
 
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String INSTANCE = "/v1/ns/instance";
@@ -27,9 +27,11 @@ final class HostsProbes {
 
     private final Recorder clock = new Recorder();
     private final String token;
+    private final Scenario row;
 
     /** The token is empty if logins are off. */
-    HostsProbes(String token) {
+    Probes(String token, Scenario row) {
+        this.row = row;
         this.token = token;
     }
 
@@ -40,12 +42,18 @@ final class HostsProbes {
     /** The probes of one server by name; each throws if the server does not behave. */
     Map<String, Recorder.Call> at(String server) {
         Map<String, Recorder.Call> probes = new LinkedHashMap<>();
-        probes.put("2,000 characters of metadata", () -> registerLongMetadata(server));
-        probes.put("a data id in Chinese", () -> publish(server, "订单.yaml", ""));
-        probes.put("a 3 MB publish", () -> publish(server, "large.txt", "x".repeat(3 << 20)));
-        probes.put(
-                "the Prometheus route",
-                () -> awaitText(server, "/actuator/prometheus", Map.of(), "# TYPE"));
+        if (row.acceptsAnyParameter()) {
+            probes.put("2,000 characters of metadata", () -> registerLongMetadata(server));
+            probes.put("a data id in Chinese", () -> publish(server, "订单.yaml", ""));
+        }
+        if (row.has("stock")) {
+            probes.put("a publish", () -> publish(server, "large.txt", ""));
+        } else {
+            probes.put("a 3 MB publish", () -> publish(server, "large.txt", "x".repeat(3 << 20)));
+            probes.put(
+                    "the Prometheus route",
+                    () -> awaitText(server, "/actuator/prometheus", Map.of(), "# TYPE"));
+        }
         probes.put(
                 token.isEmpty() ? "anonymous calls are served" : "anonymous calls are refused",
                 () -> callAnonymously(server));
@@ -72,7 +80,7 @@ final class HostsProbes {
         int status = token.isEmpty() ? 200 : 403;
         Map<String, String> instance = instance("anonymous");
         expect(status, "a registration", call(server, "POST", INSTANCE, instance, ""));
-        Map<String, String> steady = instance(Applications.SERVICES.get(0));
+        Map<String, String> steady = instance(Workload.SERVICES.get(0));
         expect(status, "a list", call(server, "GET", INSTANCE + "/list", steady, ""));
         Map<String, String> config = Map.of("dataId", "anonymous", "group", GROUP, "content", "a");
         expect(status, "a publish", call(server, "POST", CONFIGS, config, ""));

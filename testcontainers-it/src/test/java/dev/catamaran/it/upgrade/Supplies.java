@@ -4,39 +4,34 @@ import dev.catamaran.it.server.SuppliedNacos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** The archives and programs that a {@link ClusterRun} needs, as system properties name them. */
-record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
+final class Supplies {
 
     private static final String MYSQL = "catamaran.it.mysql";
     private static final String ARCHIVES = "catamaran.it.archives";
-    private static final List<String> PROGRAMS =
-            List.of("debootstrap", "systemd-nspawn", "nsenter", "ip", "nft", "ssh", "curl");
 
-    /** Aborts the test if something is not supplied, and fails it if a supplied path is wrong. */
-    static HostsSupplies require(String version) throws IOException {
-        return require(version, PROGRAMS, System.getenv("PATH"));
-    }
+    private Supplies() {}
 
-    /** The same for a platform that needs other programs, on this search path. */
-    static HostsSupplies require(String version, List<String> programs, String searchPath)
-            throws IOException {
+    /** Aborts the test unless it runs as root, and these programs are installed. */
+    static void requireRootAnd(String... programs) {
         assume(System.getProperty("user.name").equals("root"), "the test needs root");
         for (String program : programs) {
             assume(
-                    Stream.of(searchPath.split(":", -1))
+                    Stream.of(ContainerNode.searchPath().split(":", -1))
                             .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
                     program + " is not on the PATH");
         }
-        String mysql = System.getenv().getOrDefault("TEST_MYSQL_HOME", "");
-        return new HostsSupplies(
-                archive(version),
-                path(SuppliedNacos.property(1) + "-java", ""),
-                archive(".tar.gz", SuppliedNacos.property(2)),
-                path(MYSQL, mysql));
+    }
+
+    static Path java8() throws IOException {
+        return path(SuppliedNacos.property(1) + "-java", "");
+    }
+
+    static Path mysql() throws IOException {
+        return path(MYSQL, System.getenv().getOrDefault("TEST_MYSQL_HOME", ""));
     }
 
     /** The release archive that the build has packed. */
@@ -93,7 +88,7 @@ record HostsSupplies(Path nacos1, Path java8, Path nacos2, Path mysql) {
         return Path.of(System.getProperty("catamaran.root", "..")).toAbsolutePath().normalize();
     }
 
-    private static void assume(boolean holds, String otherwise) {
+    static void assume(boolean holds, String otherwise) {
         if (!holds) {
             abort(otherwise);
         }

@@ -6,10 +6,10 @@ import dev.catamaran.it.upgrade.Observation.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class HostsFiguresTest {
+class FiguresTest {
 
-    private static HostsFigures of(Observation... observations) {
-        return new HostsFigures(List.of(observations));
+    private static Figures of(Observation... observations) {
+        return new Figures(List.of(observations));
     }
 
     private static Observation write(long from, String ip, boolean ok) {
@@ -23,7 +23,7 @@ class HostsFiguresTest {
 
     @Test
     void anOutageLastsFromTheFirstFailureToTheNextAcknowledgement() {
-        HostsFigures figures =
+        Figures figures =
                 of(
                         write(0, "1", false),
                         write(2_000, "2", true),
@@ -55,7 +55,7 @@ class HostsFiguresTest {
 
     @Test
     void aDeploymentIsTwoCallsAndAWriteIsOneHoweverManyServersRefuse() {
-        HostsFigures figures =
+        Figures figures =
                 of(
                         lacking(Kind.DEPLOYMENT, 0, "1", "register", "deregister"),
                         lacking(Kind.PERSISTENT_WRITE, 0, "2", "a", "b", "c"),
@@ -68,14 +68,14 @@ class HostsFiguresTest {
 
     @Test
     void anOutageThatNeverEndsCounts() {
-        HostsFigures figures = of(write(0, "1", false), write(20_000, "2", false));
+        Figures figures = of(write(0, "1", false), write(20_000, "2", false));
 
         assertThat(figures.longestWriteOutageSeconds()).isEqualTo(20.5);
     }
 
     @Test
     void instanceSecondsAreScaledToOneHundredInstances() {
-        HostsFigures figures =
+        Figures figures =
                 of(
                         lacking(Kind.CONSUMER_SAMPLE, 0, "", "1", "2"),
                         lacking(Kind.CONSUMER_SAMPLE, 250, "", "1"),
@@ -87,7 +87,7 @@ class HostsFiguresTest {
 
     @Test
     void aWriteThatTwoAuditsMissIsLostOnceAndNamesItsServer() {
-        HostsFigures figures =
+        Figures figures =
                 of(
                         write(0, "1", true),
                         write(2_000, "2", true),
@@ -101,7 +101,7 @@ class HostsFiguresTest {
     @Test
     void onlyTheListsOfMembersCountAgainstMembers() {
         Observation ofMember = lacking(Kind.LISTING, 0, "LEGACY", "1");
-        HostsFigures figures =
+        Figures figures =
                 of(
                         ofMember,
                         lacking(Kind.LISTING, 0, Observation.NACOS, "1"),

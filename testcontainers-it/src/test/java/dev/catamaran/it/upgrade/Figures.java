@@ -15,15 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The figures of a {@link ClusterRun}, computed from its observations alone. */
-record HostsFigures(List<Observation> observations) {
+record Figures(List<Observation> observations) {
 
     private static final Pattern STALE_VALUE = Pattern.compile("200 (\\d+)\\s+in place of (\\d+)");
 
     private static final int EXAMPLES = 8;
 
     /** The figures of what began at this time or later. */
-    HostsFigures since(long time) {
-        return new HostsFigures(where(one -> one.from() >= time));
+    Figures since(long time) {
+        return new Figures(where(one -> one.from() >= time));
     }
 
     List<Observation> all(Kind kind) {
@@ -46,7 +46,7 @@ record HostsFigures(List<Observation> observations) {
 
     /** The reads of a value that had been replaced over a minute before; values are times. */
     List<Observation> configsFarBehind() {
-        return failed(Kind.CONFIG_READ).stream().filter(HostsFigures::isFarBehind).toList();
+        return failed(Kind.CONFIG_READ).stream().filter(Figures::isFarBehind).toList();
     }
 
     private static boolean isFarBehind(Observation read) {
@@ -76,7 +76,7 @@ record HostsFigures(List<Observation> observations) {
     }
 
     double instanceSecondsMissingPer100(Kind samples) {
-        return instanceSecondsMissing(samples) * 100 / HostsApplications.STEADY_INSTANCES;
+        return instanceSecondsMissing(samples) * 100 / Workload.STEADY_INSTANCES;
     }
 
     /** The distinct instances or edits that observations of this kind found wrong. */
@@ -109,7 +109,7 @@ record HostsFigures(List<Observation> observations) {
                 .collect(partitioningBy(write -> write.server().equals(Observation.GRPC)))
                 .values()
                 .stream()
-                .mapToDouble(HostsFigures::longestOutageSeconds)
+                .mapToDouble(Figures::longestOutageSeconds)
                 .max()
                 .orElse(0);
     }
@@ -170,8 +170,8 @@ record HostsFigures(List<Observation> observations) {
                                 + " saw at least %d of %d",
                         instanceSecondsMissing(),
                         instanceSecondsMissingPer100(),
-                        HostsApplications.STEADY_INSTANCES - mostMissing,
-                        HostsApplications.STEADY_INSTANCES));
+                        Workload.STEADY_INSTANCES - mostMissing,
+                        Workload.STEADY_INSTANCES));
         addExamples(lines, failed(Kind.CONSUMER_SAMPLE));
         if (!all(Kind.GRPC_SAMPLE).isEmpty()) {
             lines.add(
@@ -189,6 +189,8 @@ record HostsFigures(List<Observation> observations) {
             addProblems(lines, "offline instances seen in service", Kind.OFFLINE_IN_SERVICE);
             addFailures(lines, "audits of a server that lacked an edit", Kind.EDITS);
         }
+        addProblems(lines, "wrong configs at a client", Kind.CONFIG_WRONG);
+        problems(Kind.DEADLINE).forEach(late -> lines.add("    " + late));
         lines.add("failed SDK calls: " + failedCalls().size());
         addFailures(lines, "configs read wrong", Kind.CONFIG_READ);
         addFailures(lines, "config publishes failed", Kind.CONFIG_PUBLISH);

@@ -1,5 +1,6 @@
 package dev.catamaran.it.upgrade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,70 +12,58 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The command line of the release archive, run by the operator of a {@link ClusterRun}. */
-final class HostsDriver {
+final class DriverCli {
 
     static final String FILE = "upgrade.yaml";
 
     private static final int KILLED = 128 + 9;
-    private static final String SOAK = "1m";
-    private static final Duration LIMIT = Duration.ofMinutes(60);
+    private static final Duration LIMIT = Duration.ofMinutes(90);
 
     /** What a test does again and again while a command runs. */
     interface Watcher {
         void look(Tool running) throws IOException;
     }
 
-    private final Function<List<String>, ProcessBuilder> asOperator;
-    private final Path release;
+    private final ClusterRun run;
     private final Path folder;
     private final Map<String, String> environment;
-    private final Consumer<String> notes;
-    private String settle = System.getProperty("catamaran.it.settle", "");
+    private Path release;
     private int commands;
-    private String archive = HostsSupplies.release().toString();
-    private boolean inPlace;
 
-    HostsDriver(
-            Function<List<String>, ProcessBuilder> asOperator,
-            Path runFolder,
-            boolean logins,
-            Consumer<String> notes)
-            throws IOException {
-        this.asOperator = asOperator;
-        // outside the checkout, so that the archive cannot rely on anything in it
-        this.release = Files.createTempDirectory("catamaran-release");
-        this.folder = Files.createDirectories(runFolder.resolve("driver"));
-        this.notes = notes;
+    DriverCli(ClusterRun run) {
+        this.run = run;
+        this.folder = run.folder.resolve("driver");
         this.environment =
-                logins
+                run.row.hasLogins()
                         ? Map.of(
-                                "CATAMARAN_FROM_USER", Hosts.ADMIN,
-                                "CATAMARAN_FROM_PASSWORD", Logins.PASSWORD)
+                                "CATAMARAN_FROM_USER",
+                                Hosts.ADMIN,
+                                "CATAMARAN_FROM_PASSWORD",
+                                Logins.PASSWORD)
                         : Map.of();
-        unpack();
     }
 
     /** From now on, commands come from this release archive. */
-    void use(Path other) throws IOException {
-        archive = other.toString();
+    void use(Path archive) throws IOException {
+        if (release == null) {
+            // outside the checkout, so that the archive cannot rely on anything in it
+            release = Files.createTempDirectory("catamaran-release");
+        }
         Hosts.execute(new ProcessBuilder("find", release.toString(), "-mindepth", "1", "-delete"));
-        unpack();
+        Hosts.execute(
+                new ProcessBuilder("tar", "-xzf", archive.toString(), "--strip-components=1")
+                        .directory(release.toFile()));
     }
 
     void uninstall() throws IOException {
-        Hosts.execute(new ProcessBuilder("rm", "-rf", release.toString()));
-    }
-
-    private void unpack() throws IOException {
-        Hosts.execute(
-                new ProcessBuilder("tar", "-xzf", archive, "--strip-components=1")
-                        .directory(release.toFile()));
+        if (release != null) {
+            Hosts.execute(new ProcessBuilder("rm", "-rf", release.toString()));
+        }
     }
 
     /** The working directory, with the file, the journal, the jobs and all output. */
@@ -82,45 +71,11 @@ final class HostsDriver {
         return folder;
     }
 
-    /** Makes {@link #init} ignore {@code catamaran.it.settle}. */
-    void keepDefaultSettle() {
-        settle = "";
-    }
-
-    /**
-     * Makes {@link #init} keep the layout of a new file. Otherwise it gets that of released files.
-     */
-    void keepLayout() {
-        inPlace = true;
-    }
-
-    /** Writes the file with {@code upgrade init}, and shortens its soak. */
-    void init(String... options) throws IOException {
-        expect(
-                0,
-                Stream.concat(Stream.of("upgrade", "init"), Stream.of(options))
-                        .toArray(String[]::new));
-        if (Files.readString(folder.resolve(FILE)).contains("\nsoak:")) {
-            set("soak", SOAK);
-        }
-        if (inPlace) {
-            assertThat(folder.resolve(FILE)).content().contains("\nlayout: in-place");
-        } else {
-            Files.writeString(
-                    folder.resolve(FILE),
-                    Files.readString(folder.resolve(FILE)).replaceFirst("\nlayout: .*", ""));
-        }
-        if (!settle.isEmpty()) {
-            set("settle", settle);
-        }
-    }
-
-    private void set(String key, String value) throws IOException {
+    /** Replaces a top-level key of the file, or removes it if the value is empty. */
+    void set(String key, String value) throws IOException {
         Path file = folder.resolve(FILE);
-        List<String> lines = new ArrayList<>(Files.readAllLines(file));
-        lines.removeIf(line -> line.startsWith(key + ":"));
-        lines.add(key + ": " + value);
-        Files.write(file, lines);
+        String rest = Files.readString(file).replaceFirst("(?m)^" + key + ":.*\n( +.*\n)*", "");
+        Files.writeString(file, value.isEmpty() ? rest : rest + key + ": " + value + "\n");
     }
 
     Tool expect(int exitCode, String... arguments) throws IOException {
@@ -130,8 +85,7 @@ final class HostsDriver {
     /** Runs a command that must end with this exit code, because the test cannot go on else. */
     Tool expect(int exitCode, Watcher watcher, String... arguments) throws IOException {
         Tool ended = run(Map.of(), watcher, arguments);
-        while (ended.awaitExit() != exitCode && Operator.awaitsRetry()) {
-            unpack();
+        while (ended.awaitExit() != exitCode && run.awaitsRetry(ended)) {
             ended = run(Map.of(), watcher, arguments);
         }
         assertThat(ended.awaitExit()).as("exit code; see %s", ended.err()).isEqualTo(exitCode);
@@ -164,17 +118,17 @@ final class HostsDriver {
         Path out = folder.resolve(name + ".out");
         Path err = folder.resolve(name + ".err");
         ProcessBuilder builder =
-                asOperator
-                        .apply(command)
+                run.asOperator(command)
                         .directory(folder.toFile())
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile());
         builder.environment().put("XDG_DATA_HOME", folder.toString());
         builder.environment().putAll(environment);
         builder.environment().putAll(variables);
-        notes.accept("catamaran " + String.join(" ", arguments) + " 2>" + err.getFileName());
+        run.note("catamaran " + String.join(" ", arguments) + " 2>" + err.getFileName());
         try (Tool tool = new Tool(builder.start(), out, err)) {
             tool.process().getOutputStream().close();
+            AtomicInteger shown = new AtomicInteger();
             await(name)
                     .atMost(LIMIT)
                     .pollInSameThread()
@@ -182,11 +136,16 @@ final class HostsDriver {
                     .until(
                             () -> {
                                 boolean ended = !tool.process().isAlive();
+                                String progress = new String(Files.readAllBytes(err), UTF_8);
+                                int wholeLines = progress.lastIndexOf('\n') + 1;
+                                run.log(
+                                        progress.substring(
+                                                shown.getAndSet(wholeLines), wholeLines));
                                 watcher.look(tool);
                                 return ended;
                             });
-            System.out.println(tool.text());
-            notes.accept("exit code " + tool.awaitExit());
+            run.log(Files.readString(out));
+            run.note("exit code " + tool.awaitExit());
             return tool;
         }
     }

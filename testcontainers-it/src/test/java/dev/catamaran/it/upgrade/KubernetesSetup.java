@@ -1,0 +1,309 @@
+package dev.catamaran.it.upgrade;
+
+import static dev.catamaran.it.upgrade.DriverCli.FILE;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A StatefulSet or Deployment, started by {@code node/kubernetes.sh}. */
+final class KubernetesSetup extends ContainerSetup {
+    private static final String PODS =
+            "kubectl get pods -o 'custom-columns=:metadata.name,:metadata.uid'";
+
+    KubernetesSetup(Scenario row) throws IOException {
+        super(row, row.isSingle() ? "standalone" : "chart", "kubeconfig");
+        variables.put("NACOS_K8S", Supplies.path("catamaran.it.nacos-k8s", "").toString());
+        if (!given) {
+            Supplies.requireRootAnd(
+                    "kubelet", "kube-apiserver", "kubectl", "etcd", "coredns", "helm", "conntrack");
+            return;
+        }
+        variables.put("NODE_KUBECONFIG", Supplies.path("catamaran.it.kubeconfig", "").toString());
+        for (String image : List.of("nacos-image", "catamaran-image", "mysql-image")) {
+            if (property(image, "").isEmpty()) {
+                throw new IllegalArgumentException(
+                        "-Dcatamaran.it.kubeconfig needs -Dcatamaran.it.%s, an image that the cluster can pull"
+                                .formatted(image));
+            }
+        }
+    }
+
+    @Override
+    void start() throws IOException {
+        super.start();
+        if (!given) {
+            // a pod's logs go with the pod, and a lost write could not be traced without them
+            background.repeat(
+                    Duration.ofSeconds(2), () -> node.linkPodLogs(logs().resolve("containers")));
+        }
+        if (row.has("cluster-ip")) {
+            node.shell("kubectl rollout status statefulset/nacos --timeout=10m");
+        }
+    }
+
+    /** The Service that selects the pods for clients. */
+    private String service() {
+        return switch (example) {
+            case "deployment" -> "nacos";
+            case "quick-start" -> "nacos-headless";
+            default -> "nacos-cs";
+        };
+    }
+
+    @Override
+    List<String> servers() {
+        String domain = (given ? ".catamaran-it" : ".default") + ".svc.cluster.local:8848";
+        String headless = example.equals("chart") ? ".nacos-hs" : ".nacos-headless";
+        return row.isSingle()
+                ? List.of(service() + domain)
+                : Stream.of(0, 1, 2).map(n -> "nacos-" + n + headless + domain).toList();
+    }
+
+    @Override
+    List<String> endpoints() throws IOException {
+        return row.has("cluster-ip")
+                ? List.of(
+                        node.run(
+                                        "kubectl",
+                                        "get",
+                                        "service",
+                                        service(),
+                                        "-o=jsonpath={.spec.clusterIP}")
+                                + ":8848")
+                : servers();
+    }
+
+    @Override
+    List<String> deployment() {
+        return List.of(example.equals("deployment") ? "--deployment=nacos" : "--statefulset=nacos");
+    }
+
+    @Override
+    void changeSetting() throws IOException {
+        node.run(
+                "kubectl",
+                "patch",
+                "statefulset/nacos",
+                "-p",
+                "{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\",\"rollingUpdate\":null}}}");
+        node.run("kubectl", "set", "env", "statefulset/nacos", CHANGED_VARIABLE);
+    }
+
+    @Override
+    void beforeUpgrade() throws IOException {
+        if (row.has("faults") && row.isSingle()) {
+            refuseALostImageAndATightQuota();
+        } else if (row.has("faults")) {
+            deleteAStoppedPod();
+            deleteAMemberDuringTheNextStep();
+            driver.expect(0, "upgrade", FILE, "--until", "jraft");
+            audit();
+            driver.expect(0, "upgrade", "rollback", FILE);
+            assertRelease(row.from());
+            judge("deleted pods and a rollback", Judge.Period.OUTAGE, 0);
+        }
+    }
+
+    @Override
+    void afterUpgrade() throws IOException {
+        attempt(this::assertReadyAndInService);
+        softly.assertThat(node.shell("kubectl get jobs,roles,pdb,configmaps,statefulsets -o name"))
+                .as("what the driver leaves")
+                .doesNotContain("upgrade", "companion");
+        if (row.has("final-files")) {
+            switch (example) {
+                case "chart" -> upgradeTheRelease();
+                case "deployment" -> restartWithAnEditedConfigMap();
+                default -> applyTheFinalManifest();
+            }
+        }
+    }
+
+    /** Does not wait, because the driver must not have ended before this holds. */
+    private void assertReadyAndInService() throws IOException {
+        note(node.shell("kubectl get pods,endpointslices -o wide"));
+        List<String> pods =
+                node.run(
+                                "kubectl",
+                                "get",
+                                "endpointslices",
+                                "-l",
+                                "kubernetes.io/service-name=" + service(),
+                                "-o=jsonpath={range"
+                                    + " .items[*].endpoints[?(@.conditions.ready==true)]}{.targetRef.name}{'\\n"
+                                    + "'}{end}")
+                        .lines()
+                        .toList();
+        softly.assertThat(pods).as("the ready endpoints of %s", service()).hasSameSizeAs(servers());
+        for (String pod : pods) {
+            softly.assertThat(
+                            node.run(
+                                    "kubectl",
+                                    "get",
+                                    "pod",
+                                    pod,
+                                    "-o=jsonpath={.status.conditions[?(@.type=='Ready')].status}"))
+                    .as("%s is Ready", pod)
+                    .isEqualTo("True");
+            if (example.equals("actuator")) {
+                softly.assertThat(
+                                node.run(
+                                        "kubectl",
+                                        "get",
+                                        "pod",
+                                        pod,
+                                        "-o=jsonpath={..readinessProbe.httpGet.path}"
+                                                + " {..livenessProbe.httpGet.path}"))
+                        .as("the probes of %s", pod)
+                        .isEqualTo("/nacos/actuator/health /nacos/actuator/health");
+            }
+        }
+    }
+
+    private void restartWithAnEditedConfigMap() throws IOException {
+        cleanUp();
+        note("a restart, after an edit of the operator's ConfigMap");
+        node.shell(
+                """
+                kubectl patch configmap nacos -p '{"data":{"JVM_XMX":"640m"}}'
+                kubectl delete pod -l app=nacos --grace-period=3
+                kubectl wait pod -l app=nacos --for=condition=Ready --timeout=5m
+                kubectl exec deployment/nacos -- grep -qa Xmx640m /proc/1/cmdline
+                """);
+        assertServersReturn();
+    }
+
+    @Override
+    void saveLogs() throws IOException {
+        node.shell(
+                """
+                cd '%s'
+                kubectl get events >events.txt
+                for pod in nacos-0 nacos-1 nacos-2; do
+                    kubectl logs --all-containers $pod >$pod.log 2>&1 || true
+                    mkdir $pod
+                    kubectl exec $pod -- tar -c logs | tar -x -C $pod || true
+                done
+                """
+                        .formatted(logs()));
+    }
+
+    /** While a server is stopped. The command on the operator's machine must not notice. */
+    @Override
+    void killDriver() throws IOException {
+        AtomicBoolean done = new AtomicBoolean();
+        Tool ended =
+                driver.expect(
+                        0,
+                        when(
+                                "catamaran-2: .*start-catamaran (nacos-\\d)",
+                                "kubectl delete pod -l job-name=nacos-upgrade --force"
+                                        + " --grace-period=0",
+                                done),
+                        "upgrade",
+                        FILE,
+                        "--until",
+                        "catamaran-2");
+        softly.assertThat(ended.text()).as("the second pod's progress").contains("resuming job");
+    }
+
+    /** The quota has room for the server, the driver and its probe, but not for the trial. */
+    private void refuseALostImageAndATightQuota() throws IOException {
+        String before = node.shell(PODS + " -l app=nacos");
+        String image = artifact(row.from());
+        String hidden = artifact("hidden");
+        String rename = "ctr -n k8s.io images tag %s %s; ctr -n k8s.io images rm %1$s";
+        node.shell(
+                rename.formatted(image, hidden)
+                        + "; kubectl create quota tight --hard=limits.memory=5Gi");
+        softly.assertThat(driver.expect(3, "upgrade", FILE, "--yes").text())
+                .contains(image, "raise it to 6144Mi");
+        softly.assertThat(node.shell(PODS + " -l app=nacos")).isEqualTo(before);
+        node.shell(rename.formatted(hidden, image) + "; kubectl delete quota tight");
+    }
+
+    /** Runs a script once, when the driver's output matches; {@code $1} is the first group. */
+    private DriverCli.Watcher when(String output, String script, AtomicBoolean done) {
+        Pattern pattern = Pattern.compile(output, Pattern.DOTALL);
+        return running -> {
+            Matcher found = pattern.matcher(running.text());
+            if (found.find() && !done.getAndSet(true)) {
+                note("fault: " + script.replace("$1", found.group(1)));
+                node.run("sh", "-ec", script, "sh", found.group(1));
+            }
+        };
+    }
+
+    /** Its data is then only on the driver's claim. */
+    private void deleteAStoppedPod() throws IOException {
+        AtomicBoolean done = new AtomicBoolean();
+        driver.expect(
+                0,
+                when(
+                        "start-catamaran (nacos-\\d).*waiting until Nacos has",
+                        "kubectl delete pod $1",
+                        done),
+                "upgrade",
+                FILE,
+                "--until",
+                "catamaran-1");
+        softly.assertThat(done).as("a stopped pod was deleted").isTrue();
+        audit();
+    }
+
+    /** The member returns on an empty home, and only the last Nacos server can fill it. */
+    private void deleteAMemberDuringTheNextStep() throws IOException {
+        AtomicBoolean done = new AtomicBoolean();
+        String member =
+                "$(kubectl get pods -o name | grep 'nacos-[0-9]' | while read -r pod; do kubectl"
+                        + " exec $pod -c catamaran -- test -f /run/catamaran/catamaran.running"
+                        + " 2>/dev/null && echo $pod; done)";
+        // whether the step survives depends on how fast the pod returns; the next run goes on
+        driver.run(
+                Map.of(),
+                when("stop-nacos1 (nacos-\\d).*start-catamaran", "kubectl delete " + member, done),
+                "upgrade",
+                FILE,
+                "--until",
+                "catamaran-2");
+        softly.assertThat(done).as("a member's pod was deleted").isTrue();
+    }
+
+    /** It must describe what runs, and a deleted pod must return as Nacos 2.x with the records. */
+    private void applyTheFinalManifest() throws IOException {
+        Path folder = driver.folder().resolve(WORKSPACE + "/final");
+        String before = node.shell(PODS + " -l app=nacos");
+        note("kubectl apply on the final files");
+        node.shell(
+                "kubectl apply -f '%s' && kubectl rollout status statefulset/nacos"
+                        .formatted(folder));
+        softly.assertThat(node.shell(PODS + " -l app=nacos")).as("the pods").isEqualTo(before);
+        node.shell("kubectl delete pod nacos-0");
+        assertServersReturn();
+    }
+
+    /** The chart's own template returns, with peer-finder; the first pod of its roll is judged. */
+    private void upgradeTheRelease() throws IOException {
+        Path values = driver.folder().resolve(WORKSPACE + "/final/values.yaml");
+        String before = node.shell(PODS + " --field-selector metadata.name=nacos-2");
+        note("helm upgrade with the final values");
+        node.shell(
+                "helm upgrade nacos '%s/chart' --reuse-values -f '%s'".formatted(folder, values));
+        await("a new pod")
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(
+                        () ->
+                                !node.shell(PODS + " --field-selector metadata.name=nacos-2")
+                                        .equals(before));
+        assertServersReturn();
+    }
+}

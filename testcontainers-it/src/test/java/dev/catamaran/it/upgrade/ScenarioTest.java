@@ -1,0 +1,44 @@
+package dev.catamaran.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class ScenarioTest {
+    @Test
+    void theTableHasEveryCombinationAndNoIdTwice() {
+        assertThat(Scenario.all()).extracting(Scenario::id).doesNotHaveDuplicates();
+        assertThat(
+                        Scenario.all().stream()
+                                .map(row -> List.of(row.setup(), row.way(), row.direction()))
+                                .distinct())
+                .hasSize(53);
+    }
+
+    @Test
+    void aMisspeltIdOrAnOptionOfAnotherPlatformIsAnError() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Scenario.select("docker-restart,doker"))
+                .withMessageContaining("'doker'");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Scenario.parse("a,docker,rolling,forward,2.2.3,2.5.2,,aged"))
+                .withMessageContaining("a: aged");
+    }
+
+    @Test
+    void theReleaseCheckNamesRowsOfTheTable() throws IOException {
+        Matcher list =
+                Pattern.compile("SCENARIOS=\\(([^)]+)\\)")
+                        .matcher(Files.readString(Supplies.root().resolve("release/check")));
+        assertThat(list.find()).isTrue();
+        assertThat(Scenario.select(list.group(1).strip().replaceAll("\\s+", ",")))
+                .extracting(Scenario::way)
+                .contains("staged", "rolling", "single");
+    }
+}
