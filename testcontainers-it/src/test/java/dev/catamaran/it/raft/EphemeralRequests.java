@@ -34,15 +34,6 @@ final class EphemeralRequests {
         return new EphemeralRequests(services, LABEL);
     }
 
-    /** Instances that stay healthy while another kind of request is measured. */
-    static EphemeralRequests withLongTimeouts(int services) {
-        return new EphemeralRequests(
-                services,
-                LABEL
-                        + ",\"preserved.heart.beat.timeout\":\"170000\""
-                        + ",\"preserved.ip.delete.timeout\":\"180000\"");
-    }
-
     /**
      * Instances that need no heartbeats, on as many addresses as there are services. Nacos 2.x
      * verifies each address with its peers every 5 s, and two cores bear only some thousands.

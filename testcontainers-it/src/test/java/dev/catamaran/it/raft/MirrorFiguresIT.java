@@ -16,20 +16,17 @@ import dev.catamaran.tool.live.admin.ClusterStatus;
 import dev.catamaran.tool.live.admin.MemberApi;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Figures of the double write, as rows for docs/benchmarks.md: what it costs, how long a switch
- * holds up clients that go on writing, how far the copy is behind, how fast the first one is made.
+ * Figures of the double write, as rows for docs/benchmarks.md: how long a switch holds up clients
+ * that go on writing, how far the copy is behind, how fast the first one is made.
  */
 @InSuite(Suite.FIGURES)
 @Tag("figures")
@@ -56,76 +53,6 @@ class MirrorFiguresIT {
     /** New instances before that: the compilers must have seen both loads. */
     private static final int WARMED_WITH = 2_000;
 
-    /** Two clusters take so many turns, so that what else the machine does meets both alike. */
-    private static final int TURNS = Integer.getInteger("catamaran.it.turns", 6);
-
-    /** Twice the longest linger, so that all the mirror does for a load falls into it. */
-    private static final Duration TURN = Duration.ofSeconds(6);
-
-    /** Not counted: the mirror lingers for so long before it has any work. */
-    private static final Duration BETWEEN_TURNS = Duration.ofSeconds(3);
-
-    @Test
-    void registrationsInEachPhase() throws Exception {
-        try (ServerCluster single = started(OurCluster.lasting());
-                ServerCluster both = started(OurCluster.lasting())) {
-            // both alike on both stacks: what a mirror copies is too little to warm its target up
-            for (ServerCluster cluster : List.of(single, both)) {
-                climb(cluster.addresses(), Phase.MIRRORING);
-                for (Phase phase : THERE_AND_BACK) {
-                    climb(cluster.addresses(), phase);
-                    warmUp(cluster, changes());
-                }
-            }
-            climb(single.addresses(), Phase.LEGACY);
-            compare("MIRRORING against LEGACY", single, both);
-            for (Phase phase : List.of(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED)) {
-                climb(single.addresses(), phase);
-            }
-            climb(both.addresses(), Phase.JRAFT);
-            compare("JRAFT against FINALIZED", single, both);
-        }
-    }
-
-    private static void compare(String phases, ServerCluster single, ServerCluster both)
-            throws InterruptedException {
-        Map<ServerCluster, WriteRate> changes = Map.of(single, changes(), both, changes());
-        for (ServerCluster cluster : List.of(single, both)) {
-            changes.get(cluster).measure(seats(cluster), 16, Duration.ZERO, WARM_UP.dividedBy(5));
-        }
-        inTurns(phases + ", changes", single, both, 16, changes::get);
-        inTurns(phases + ", changes", single, both, 1, changes::get);
-        inTurns(phases + ", new instances", single, both, 16, any -> newInstances(50));
-        inTurns(phases + ", new instances", single, both, 1, any -> newInstances(50));
-    }
-
-    private static void inTurns(
-            String what,
-            ServerCluster single,
-            ServerCluster both,
-            int clients,
-            Function<ServerCluster, WriteRate> load)
-            throws InterruptedException {
-        PairedTurns turns = new PairedTurns();
-        for (int turn = 0; turn < TURNS; turn++) {
-            turns.add(
-                    turn(single, load.apply(single), clients, turn),
-                    turn(both, load.apply(both), clients, turn));
-            // what the mirror has left to do must not slow the other cluster down
-            await().atMost(LONG).until(() -> lagMs(both.addresses()) == 0);
-        }
-        row("%s, %d clients | %s", what, clients, turns);
-    }
-
-    /** A lone client asks each member as often, for one of them leads. */
-    private static WriteRate.Result turn(
-            ServerCluster cluster, WriteRate rate, int clients, int turn)
-            throws InterruptedException {
-        List<RaftSeat> seats = new ArrayList<>(seats(cluster));
-        Collections.rotate(seats, turn);
-        return rate.measure(seats, clients, BETWEEN_TURNS, TURN);
-    }
-
     /** 20 services of 10 instances; each call changes the weight of one. */
     private static WriteRate changes() {
         return new WriteRate("changes", 20, 20 * EACH);
@@ -138,8 +65,8 @@ class MirrorFiguresIT {
 
     private static void warmUp(ServerCluster cluster, WriteRate rate) throws InterruptedException {
         newInstances(50).load(seats(cluster), WARMED_WITH);
-        rate.measure(seats(cluster), 128, Duration.ZERO, WARM_UP.dividedBy(2));
-        rate.measure(seats(cluster), 8, Duration.ZERO, WARM_UP.dividedBy(2));
+        rate.loadFor(seats(cluster), 128, WARM_UP.dividedBy(2));
+        rate.loadFor(seats(cluster), 8, WARM_UP.dividedBy(2));
     }
 
     @Test
