@@ -255,20 +255,21 @@ public final class ComposePlatform extends EnginePlatform {
                         .formatted(workspace.folder());
         Path source = workspace.sources().get(0);
         String next;
-        if (!file.hasMembers()) {
+        if (upgraded) {
+            Path last =
+                    file.hasMembers()
+                            ? workspace.file(Stage.NACOS2)
+                            : workspace.file(knownTarget());
             next =
-                    upgraded
-                            ? "Use %s in place of %s from now on: docker compose up on the old file would start the old release again."
-                                    .formatted(workspace.file(knownTarget()), source)
-                            : "Do not run docker compose up on %s.".formatted(source)
-                                    + (Files.exists(workspace.file(Stage.OLD))
-                                            ? " While every server runs its first release, use %s in its place."
-                                                    .formatted(workspace.file(Stage.OLD))
-                                            : "");
-        } else if (upgraded) {
-            next =
-                    "Use %s in place of %s from now on: docker compose up on the old file would start Nacos 1.x again."
-                            .formatted(workspace.file(Stage.NACOS2), source);
+                    "Use %s in place of %s from now on: docker compose up on the old file would start the old release again."
+                            .formatted(last, source);
+        } else if (!file.hasMembers()) {
+            next = "Do not run docker compose up on %s.".formatted(source);
+            if (Files.exists(workspace.file(Stage.OLD))) {
+                next +=
+                        " While every server runs its first release, use %s in its place."
+                                .formatted(workspace.file(Stage.OLD));
+            }
         } else if (Files.exists(workspace.file(Stage.CATAMARAN))) {
             next =
                     "Do not run docker compose up on %s: it would start Nacos 1.x, and without a volume for data if it names none. After a rollback, use %s in its place."

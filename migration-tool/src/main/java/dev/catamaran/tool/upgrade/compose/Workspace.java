@@ -80,14 +80,15 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     /** Writes the file of a stage, and returns the start of a Compose command on it. */
     List<String> compose(Stage stage) throws IOException {
+        if (stage == Stage.NACOS2) {
+            return compose(file(stage), successors(compose.nacos2Image(), false));
+        }
         ComposeModel model = model();
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
             model = model.withDataVolume(service);
-            if (stage == Stage.CATAMARAN || stage == Stage.NACOS2) {
-                model = model.withGrpcPorts(service, member(node.getKey()).port());
-            }
             if (stage == Stage.CATAMARAN) {
+                model = model.withGrpcPorts(service, member(node.getKey()).port());
                 Map<String, String> variables = new HashMap<>(saved().settings(service).member());
                 variables.put("CATAMARAN_ADDRESS", node.getKey());
                 companion.ifPresent(
@@ -95,10 +96,6 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                                 variables.put(
                                         "CATAMARAN_CONFIG_UPSTREAM", "http://" + one.address()));
                 model = withCatamaran(model, service, service, variables);
-            } else if (stage == Stage.NACOS2) {
-                model =
-                        model.withImage(
-                                service, compose.nacos2Image(), saved().settings(service).nacos2());
             }
         }
         return compose(file(stage), model);
@@ -110,6 +107,11 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     /** The same for a release that follows another Nacos directly. */
     List<String> compose(String release, String image) throws IOException {
+        boolean isNacos3 = NacosReleases.isNacos3(NacosReleases.version(release));
+        return compose(file(release), successors(image, isNacos3));
+    }
+
+    private ComposeModel successors(String image, boolean isNacos3) throws IOException {
         ComposeModel model = model();
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
@@ -120,11 +122,11 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                                     service,
                                     image,
                                     saved().forImage(saved().settings(service), image).nacos2());
-            if (NacosReleases.isNacos3(NacosReleases.version(release))) {
+            if (isNacos3) {
                 model = model.forNacos3(service, ConsolePorts.saved(saved(), service));
             }
         }
-        return compose(file(release), model);
+        return model;
     }
 
     /** The same for the companion, {@link #TRIAL} and {@link #TOOL}, all set up like one node. */

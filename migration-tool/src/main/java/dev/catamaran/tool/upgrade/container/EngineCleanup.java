@@ -64,14 +64,17 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
                                 + " runs a member, which needs these files. Finish the upgrade or"
                                 + " roll it back first");
             }
-            String size = platform.engine(address).shell(container).text(OLD_DATA_SIZE).strip();
-            if (!size.isEmpty()) {
-                all.add(
-                        new Leftover(
-                                address, Kind.OLD_RELEASE, false, Long.parseLong(size), OLD_DATA));
-            }
+            String size = platform.engine(address).shell(container).text(OLD_DATA_SIZE);
+            all.addAll(oldData(address, Kind.OLD_RELEASE, size));
         }
         return all;
+    }
+
+    /** The leftover that the output of {@link #OLD_DATA_SIZE} shows, if any. */
+    public static List<Leftover> oldData(String node, Kind kind, String size) {
+        return size.isBlank()
+                ? List.of()
+                : List.of(new Leftover(node, kind, false, Long.parseLong(size.strip()), OLD_DATA));
     }
 
     private void addLocal(List<Leftover> all, Kind kind, String... names) throws IOException {

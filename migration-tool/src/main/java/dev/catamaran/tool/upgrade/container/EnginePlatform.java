@@ -235,17 +235,13 @@ public abstract class EnginePlatform implements ServerControl {
             throws IOException, StepFailedException, InterruptedException {
         if (server != ServerRole.COMPANION && server != ServerRole.SAME) {
             Optional<Container> original = withDataInLayer(request.address());
-            if (original.isPresent() && server == originalRole()) {
+            if (original.isPresent() && (server == ServerRole.NACOS1 || server == ServerRole.OLD)) {
                 docker(request, original, "start");
                 return;
             }
             copyToVolume(request, original);
         }
         create(request, server, true);
-    }
-
-    private ServerRole originalRole() {
-        return file.hasMembers() ? ServerRole.NACOS1 : ServerRole.OLD;
     }
 
     @Override
@@ -279,7 +275,8 @@ public abstract class EnginePlatform implements ServerControl {
             Request preparation =
                     new Request(CommandName.BACKUP_HOME, address, request.from(), request.to());
             copyToVolume(preparation, original);
-            create(preparation, originalRole(), false);
+            boolean isSwap = request.command().isOfSwap();
+            create(preparation, isSwap ? ServerRole.OLD : ServerRole.NACOS1, false);
         }
         List<String> tool =
                 DockerEngine.runOnce(

@@ -4,7 +4,6 @@ import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
-import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -13,6 +12,7 @@ import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerAddresses;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
@@ -30,10 +30,7 @@ import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -325,13 +322,10 @@ public final class DockerPlatform extends EnginePlatform {
     @Override
     public void dumpDatabase(Request request) throws IOException, InterruptedException {
         Path dump = SavedFiles.backup(saved.folder(), "database", ".sql");
-        Path partial = dump.resolveSibling("database.partial");
-        try (OutputStream out = Files.newOutputStream(partial)) {
-            engine(request.address()).stream(
-                    schema(request.address(), "dump"), settingsInput(request.address()), out);
-        }
-        DurableFiles.sync(partial);
-        Files.move(partial, dump, StandardCopyOption.ATOMIC_MOVE);
+        String node = request.address();
+        ContainerShell tool =
+                (verb, out) -> engine(node).stream(schema(node, verb), settingsInput(node), out);
+        tool.saveWhole("dump", dump);
     }
 
     @Override

@@ -74,25 +74,12 @@ record DriverJob(PodTemplates templates) {
         allow(rules, Kind.POD, "/log", "get", List.of(names.companionPod()));
         String own = "get create patch delete";
         allow(rules, Kind.CONFIG_MAP, "", own, List.of(names.servers()));
-        allow(
-                rules,
-                Kind.SECRET,
-                "",
-                "create patch delete",
-                List.of(
-                        names.servers(),
-                        names.nacos2(),
-                        names.settingsOf(templates.target().nacos2Image()),
-                        names.companion(),
-                        names.trial()));
-        then.ifPresent(
-                image ->
-                        allow(
-                                rules,
-                                Kind.SECRET,
-                                "",
-                                "create patch delete",
-                                List.of(names.settingsOf(image))));
+        List<String> secrets =
+                new ArrayList<>(
+                        List.of(names.servers(), names.nacos2(), names.companion(), names.trial()));
+        secrets.add(names.settingsOf(templates.target().nacos2Image()));
+        then.map(names::settingsOf).ifPresent(secrets::add);
+        allow(rules, Kind.SECRET, "", "create patch delete", secrets);
         allow(rules, Kind.STATEFUL_SET, "", own, List.of(names.companion()));
         allow(rules, Kind.SERVICE, "", own, List.of(names.companion()));
         allow(rules, Kind.DISRUPTION_BUDGET, "", own, List.of(name(), names.companion()));
@@ -176,12 +163,7 @@ record DriverJob(PodTemplates templates) {
                                 Workspace.MOUNTED,
                                 "TZ",
                                 timeZone))
-                .forEach(
-                        (variable, value) ->
-                                driver.withArrayProperty("env")
-                                        .addObject()
-                                        .put("name", variable)
-                                        .put("value", value));
+                .forEach((variable, value) -> PodTemplates.setVariable(driver, variable, value));
         template.withArray("/spec/containers").add(driver);
         ObjectNode job = Kind.JOB.named(name());
         job.withObject("/metadata/annotations").put(ARGUMENTS, String.join(" ", arguments));

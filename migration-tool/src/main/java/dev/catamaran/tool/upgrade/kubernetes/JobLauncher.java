@@ -163,11 +163,7 @@ public final class JobLauncher {
     }
 
     private static boolean hasEnded(JsonNode job) {
-        return Json.list(job, "/status/conditions").stream()
-                .anyMatch(
-                        one ->
-                                Json.text(one, "/type").matches("Failed|Complete")
-                                        && Json.text(one, "/status").equals("True"));
+        return Json.hasCondition(job, "Failed|Complete");
     }
 
     private String stopCommand() {

@@ -71,6 +71,13 @@ final class Json {
         }
     }
 
+    /** Whether a condition is true whose type matches this pattern. */
+    static boolean hasCondition(JsonNode object, String type) {
+        return list(object, "/status/conditions").stream()
+                .filter(one -> text(one, "/type").matches(type))
+                .anyMatch(one -> text(one, "/status").equals("True"));
+    }
+
     static ObjectNode secret(String name, Map<String, String> values) {
         ObjectNode secret = Kind.SECRET.named(name);
         ObjectNode data = secret.putObject("data");

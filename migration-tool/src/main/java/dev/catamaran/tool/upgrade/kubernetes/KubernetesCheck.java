@@ -174,8 +174,7 @@ final class KubernetesCheck {
         for (String address : file.addresses()) {
             Optional<Pod> pod = api.find(Kind.POD, Kubernetes.pod(address)).map(Pod::new);
             pod.map(Pod::node).filter(machine -> !machine.isEmpty()).ifPresent(machines::add);
-            if (pod.map(one -> one.digest().equals(PodTemplates.digest(workload.template())))
-                    .orElse(true)) {
+            if (pod.map(one -> one.isOf(workload.template())).orElse(true)) {
                 addresses.add(address);
             }
         }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import dev.catamaran.tool.upgrade.container.EngineCleanup;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +33,9 @@ record KubernetesCleanup(Kubectl kubectl, Kubernetes target, List<String> addres
                             "persistentvolumeclaim/" + name));
         }
         for (String address : addresses) {
-            String size =
-                    kubectl.exec(target, Kubernetes.pod(address), EngineCleanup.OLD_DATA_SIZE)
-                            .strip();
-            if (!size.isEmpty()) {
-                all.add(
-                        new Leftover(
-                                Kubernetes.pod(address),
-                                Kind.WAY_BACK,
-                                false,
-                                Long.parseLong(size),
-                                EngineCleanup.OLD_DATA));
-            }
+            String pod = Kubernetes.pod(address);
+            String size = kubectl.exec(target, pod, EngineCleanup.OLD_DATA_SIZE);
+            all.addAll(EngineCleanup.oldData(pod, Kind.WAY_BACK, size));
         }
         return all;
     }

@@ -130,22 +130,13 @@ public final class KubernetesPlatform implements ServerControl {
         return new PodRestart(api(), waiter(), target, file.addresses());
     }
 
-    private PodSwap swap(Parts with) throws IOException, InterruptedException {
+    private PodSwap swap() throws IOException, InterruptedException {
         if (swap == null) {
+            Parts with = parts();
             List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
             Optional<ReleaseImages> saved = workspace.releases(images);
-            swap =
-                    new PodSwap(
-                            with.set(),
-                            with.pods(),
-                            with.data(),
-                            log,
-                            with.settings(),
-                            saved.isPresent()
-                                    ? saved.get()
-                                    : probe(
-                                            images,
-                                            probe -> with.helpers().releases(probe, images)));
+            ReleaseImages read = saved.isPresent() ? saved.get() : releases(images);
+            swap = new PodSwap(with.set(), with.pods(), with.data(), log, with.settings(), read);
         }
         return swap;
     }
@@ -197,7 +188,7 @@ public final class KubernetesPlatform implements ServerControl {
 
     @Override
     public String target() throws IOException, InterruptedException {
-        return swap(parts()).images().target();
+        return swap().images().target();
     }
 
     @Override
@@ -258,7 +249,7 @@ public final class KubernetesPlatform implements ServerControl {
         switch (server) {
             case NACOS1, NACOS2 -> parts().pods().stop(pod(request), true);
             case MEMBER -> parts().pods().stopMember(pod(request));
-            case OLD, NEW -> swap(parts()).stop(request, server);
+            case OLD, NEW -> swap().stop(request, server);
             case SAME -> restart().stop(pod(request));
             case COMPANION -> parts().helpers().stopCompanion();
         }
@@ -271,7 +262,7 @@ public final class KubernetesPlatform implements ServerControl {
             case NACOS1 -> parts().pods().start(pod(request), ChosenServer.NACOS1);
             case MEMBER -> parts().pods().start(pod(request), ChosenServer.CATAMARAN);
             case NACOS2 -> parts().pods().startNacos2(pod(request));
-            case OLD, NEW -> swap(parts()).start(request, server);
+            case OLD, NEW -> swap().start(request, server);
             case SAME -> restart().awaitStart(pod(request));
             case COMPANION -> parts().helpers().startCompanion(parts().settings());
         }
@@ -287,8 +278,8 @@ public final class KubernetesPlatform implements ServerControl {
         String script =
                 "unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS && catamaran "
                         + Bash.line(change.verb(HOME, options));
-        if (!file.hasMembers()) {
-            swap(with).onClaim(pod, script, input);
+        if (request.command().isOfSwap()) {
+            swap().onClaim(pod, script, input);
             return;
         }
         // without a claim Nacos 2.x starts empty, and a deleted pod may be Nacos 2.x already
@@ -311,8 +302,8 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public void finish(Request request) throws IOException, InterruptedException {
         Parts with = parts();
-        if (!file.hasMembers()) {
-            handBack(with, swap(with));
+        if (request.command().isOfSwap()) {
+            handBack(with, swap());
             return;
         }
         boolean upgraded = with.pods().all().stream().anyMatch(Pod::isNacos2);
@@ -328,13 +319,11 @@ public final class KubernetesPlatform implements ServerControl {
         Pod pod = with.pods().all().get(0);
         String image = pod.image(target.container());
         ProcessSettings old = with.settings().process();
-        if (swaps.releaseOf(pod)
-                .filter(
-                        release ->
-                                NacosReleases.renamesDefaultNamespace(
-                                        NacosReleases.version(old.version()),
-                                        NacosReleases.version(release)))
-                .isPresent()) {
+        Optional<String> running = swaps.releaseOf(pod);
+        if (running.isPresent()
+                && NacosReleases.renamesDefaultNamespace(
+                        NacosReleases.version(old.version()),
+                        NacosReleases.version(running.get()))) {
             try {
                 with.set().openConsole(Nacos3Settings.consolePort(old.properties()));
             } catch (IOException e) {
@@ -344,7 +333,7 @@ public final class KubernetesPlatform implements ServerControl {
                                 + e.getMessage());
             }
         }
-        Optional<String> running = swaps.releaseOf(pod);
+
         release(
                 with,
                 running.isPresent() ? Optional.of(swaps.template(running.get())) : Optional.empty(),
@@ -521,8 +510,11 @@ public final class KubernetesPlatform implements ServerControl {
 
     @Override
     public String releaseIn(String image) throws IOException, InterruptedException {
-        return probe(List.of(image), probe -> parts().helpers().releases(probe, List.of(image)))
-                .target();
+        return releases(List.of(image)).target();
+    }
+
+    private ReleaseImages releases(List<String> images) throws IOException, InterruptedException {
+        return probe(images, probe -> parts().helpers().releases(probe, images));
     }
 
     @Override

@@ -160,18 +160,7 @@ final class NextPodsCheck {
                             probe -> {
                                 // old runtimes block a system call that this Java needs
                                 api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
-                                if (ImageName.floats(probe.image(own))
-                                        && old.stream()
-                                                .anyMatch(
-                                                        pod ->
-                                                                pod.node().equals(machine)
-                                                                        && !pod.imageId(
-                                                                                        target
-                                                                                                .container())
-                                                                                .equals(
-                                                                                        probe
-                                                                                                .imageId(
-                                                                                                        own)))) {
+                                if (runsOtherImage(old, probe, own)) {
                                     add(
                                             "floating-image",
                                             "%s is another image on %s than the one that runs, which has no digest"
@@ -198,6 +187,17 @@ final class NextPodsCheck {
             ReleaseImages.require(releases.orElseThrow().target(), context.file().way());
         }
         return releases;
+    }
+
+    /**
+     * Whether the operator's floating tag has moved since the server on the probe's node started.
+     */
+    private boolean runsOtherImage(List<Pod> old, Pod probe, String own) {
+        return ImageName.floats(probe.image(own))
+                && old.stream()
+                        .filter(pod -> pod.node().equals(probe.node()))
+                        .map(pod -> pod.imageId(target.container()))
+                        .anyMatch(id -> !id.equals(probe.imageId(own)));
     }
 
     /** Has the API server judge each kind of pod, and adds up what they take of the quotas. */

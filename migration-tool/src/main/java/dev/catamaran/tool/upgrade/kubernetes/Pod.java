@@ -38,6 +38,10 @@ record Pod(JsonNode json) {
         return !Json.named(json.at("/spec/containers"), PodTemplates.MEMBER).isMissingNode();
     }
 
+    boolean isOf(JsonNode template) {
+        return digest().equals(PodTemplates.digest(template));
+    }
+
     boolean isOriginal() {
         return digest().isEmpty();
     }
@@ -60,11 +64,7 @@ record Pod(JsonNode json) {
     }
 
     boolean isReady() {
-        return Json.list(json, "/status/conditions").stream()
-                .anyMatch(
-                        one ->
-                                Json.text(one, "/type").equals("Ready")
-                                        && Json.text(one, "/status").equals("True"));
+        return Json.hasCondition(json, "Ready");
     }
 
     boolean hasCrashed(String container) {

@@ -179,11 +179,7 @@ final class PodControl {
     }
 
     private boolean mayStay(Pod pod, boolean renew) {
-        return renew ? isOf(pod, transitional) : pod.isTransitional();
-    }
-
-    private static boolean isOf(Pod pod, PodTemplates.WithSecret template) {
-        return pod.digest().equals(PodTemplates.digest(template.template()));
+        return renew ? pod.isOf(transitional.template()) : pod.isTransitional();
     }
 
     /**
@@ -300,7 +296,7 @@ final class PodControl {
     }
 
     void startNacos2(String name) throws IOException, InterruptedException {
-        replace(name, nacos2, templates().names().nacos2(), pod -> isOf(pod, nacos2));
+        replace(name, nacos2, templates().names().nacos2(), pod -> pod.isOf(nacos2.template()));
         waiter.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
     }
 

@@ -31,7 +31,7 @@ record PodSwap(
     /** A template, and the name of its Secret. */
     private record Template(PodTemplates.WithSecret pod, String secret) {
         boolean made(Pod other) {
-            return other.digest().equals(PodTemplates.digest(pod.template()));
+            return other.isOf(pod.template());
         }
     }
 

@@ -126,7 +126,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         JsonNode template = nacos2.orElse(workload().template());
         // a rolling update would replace any other pod at once, without waiting for its records
         boolean current =
-                pods.stream().allMatch(pod -> pod.digest().equals(PodTemplates.digest(template)))
+                pods.stream().allMatch(pod -> pod.isOf(template))
                         && (nacos2.isPresent()
                                 || pods.size() == 1
                                 || WorkloadEdits.declaredSpec(workload())
