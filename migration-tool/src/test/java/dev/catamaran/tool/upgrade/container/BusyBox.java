@@ -25,15 +25,14 @@ public record BusyBox(Path root) implements ContainerShell {
         assumeTrue(program.isPresent() || Boolean.getBoolean("require.programs"), "no busybox");
         assertThat(program).as("busybox on the PATH").isPresent();
         Path bin = Files.createDirectories(root.resolve("bin"));
-        assertThat(
-                        new ProcessBuilder(
-                                        program.orElseThrow().toString(),
-                                        "--install",
-                                        "-s",
-                                        bin.toString())
-                                .start()
-                                .waitFor())
-                .isZero();
+        // hard links to a copy, since JUnit warns of each symbolic link that leaves its folder
+        ProcessBuilder install =
+                new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "cp \"$0\" ../busybox && \"$PWD/../busybox\" --install .",
+                        program.orElseThrow().toString());
+        assertThat(install.directory(bin.toFile()).start().waitFor()).isZero();
         Files.createDirectories(root.resolve("nacos/data"));
         Files.createDirectories(root.resolve("nacos/conf"));
         return new BusyBox(root);
