@@ -342,6 +342,18 @@ public abstract class EnginePlatform implements ServerControl {
         }
     }
 
+    /** A killed run may have left a trial server running on the production database. */
+    @Override
+    public void finish(Request request) throws IOException, InterruptedException {
+        for (String address : file.addresses()) {
+            Optional<Container> trial = trial(address);
+            if (trial.isPresent()) {
+                engine(address)
+                        .ask(List.of("docker", "rm", "--force", "--volumes", trial.get().id()));
+            }
+        }
+    }
+
     private void exerciseTrial(String address, Member trial)
             throws IOException, InterruptedException {
         ServerAddress server = new ServerAddress("http://" + trial, file.contextPath());

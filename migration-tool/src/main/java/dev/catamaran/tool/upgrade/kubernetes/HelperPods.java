@@ -143,6 +143,13 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         return new ReleaseImages(releases);
     }
 
+    /** A killed run may have left a trial server running on the production database. */
+    void removeLeftovers() throws IOException, InterruptedException {
+        remove(templates.names().trial());
+        api.delete(Kind.SECRET, templates.names().trial());
+        remove(templates.names().probe());
+    }
+
     private void create(String name, JsonNode template) throws IOException, InterruptedException {
         remove(name);
         waiter.until(

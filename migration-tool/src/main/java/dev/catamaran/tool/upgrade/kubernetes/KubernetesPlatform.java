@@ -302,6 +302,7 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public void finish(Request request) throws IOException, InterruptedException {
         Parts with = parts();
+        with.helpers().removeLeftovers();
         if (request.command().isOfSwap()) {
             handBack(with, swap());
             return;
