@@ -56,6 +56,9 @@ record RestartStep(
         try {
             sequence.stop(server, node);
             sequence.start(server, node);
+            // a deleted pod returns by itself, but only this command resumes what its stop has
+            // paused
+            job.once(server.start(), node);
             sequence.admit(server, node, step);
         } catch (StepFailedException failed) {
             job.setMark(FAILED, "yes");

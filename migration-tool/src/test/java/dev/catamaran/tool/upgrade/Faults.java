@@ -132,6 +132,11 @@ public final class Faults {
         paused |= isPause;
     }
 
+    /** Whether the watcher has polled already since the last command began. */
+    synchronized boolean repeatsPoll() {
+        return counts.merge("poll after " + command, 1, Integer::sum) > 1;
+    }
+
     synchronized void beginRun(boolean withFaults) {
         armed = withFaults;
         killed = false;

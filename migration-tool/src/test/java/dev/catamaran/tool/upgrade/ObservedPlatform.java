@@ -47,7 +47,10 @@ record ObservedPlatform(
     @Override
     public Optional<String> logIfEnded(CommandName start, String address)
             throws InterruptedException {
-        return real.logIfEnded(start, address);
+        // only a command ends a simulated process, and these polls would take most of a run's time
+        return processes.runs(address) && faults.repeatsPoll()
+                ? Optional.empty()
+                : real.logIfEnded(start, address);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.Faults.Point;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.ScenarioRun.Recovery;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,11 @@ public abstract class ScenarioContract {
     /** How many faults a scenario gets without {@code -Pfull}. */
     protected abstract int sampleSize(Scenario scenario);
 
+    /** A sample leaves such calls out, since a kill there leaves the same state as one nearby. */
+    protected boolean onlyReads(String call) {
+        return false;
+    }
+
     private List<Scenario> rows() throws IOException {
         return Scenario.all().stream().filter(row -> row.setup().equals(name())).toList();
     }
@@ -73,6 +79,21 @@ public abstract class ScenarioContract {
         return rows().stream()
                 .filter(row -> isSelected("row", row))
                 .map(row -> DynamicTest.dynamicTest(row.toString(), () -> survivesFaults(row)));
+    }
+
+    /** Replays a fault that once exposed a bug, whatever the sample holds. */
+    protected void survivesKillAfter(String call, Way way, Direction direction, boolean rollsBack)
+            throws Exception {
+        Scenario row =
+                rows().stream()
+                        .filter(one -> one.way() == way && one.direction() == direction)
+                        .findFirst()
+                        .orElseThrow();
+        Fault fault =
+                new Fault(
+                        new Point(Faults.Kind.KILL_AFTER, call, 0),
+                        rollsBack ? Recovery.ROLL_BACK : Recovery.RESUME);
+        assertThat(play(row, Optional.of(fault), platform -> platform).hasStruck()).isTrue();
     }
 
     private void survivesFaults(Scenario row) throws Exception {
@@ -115,9 +136,10 @@ public abstract class ScenarioContract {
         if (Boolean.getBoolean("catamaran.full")) {
             return faults;
         }
+        faults.removeIf(fault -> onlyReads(fault.point().call()));
         Collections.shuffle(
                 faults, new Random(Long.getLong("scenario.seed", 0) + row.toString().hashCode()));
-        // the kinds take turns, since kills around reads would crowd out the others
+        // the kinds take turns, since kills would crowd out the others
         Map<Faults.Kind, Integer> counts = new HashMap<>();
         Map<Fault, Integer> turns = new HashMap<>();
         faults.forEach(

@@ -213,6 +213,11 @@ public final class SimulatedProcesses {
         cluster.schemaApplied = true;
     }
 
+    boolean runs(String address) {
+        return running.containsKey(address)
+                || (address.equals(cluster.companion) && cluster.companionRuns);
+    }
+
     public Phase phase() {
         return cluster.phase;
     }

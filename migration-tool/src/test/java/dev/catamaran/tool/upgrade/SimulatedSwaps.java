@@ -83,7 +83,11 @@ final class SimulatedSwaps implements SwapClient {
                             machine.address,
                             new Home(step.from(), cluster.stopped(machine).records, step.to()));
             case STOP_SAME -> cluster.stop(machine);
-            case START_SAME -> start(machine, machine.version);
+            case START_SAME -> {
+                if (machine.process == Software.NONE) {
+                    start(machine, machine.version);
+                }
+            }
             case RETURN_DERBY -> cluster.stopped(machine);
             case START_NEW -> {
                 cluster.forbid(

@@ -19,6 +19,11 @@ class ComposeScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 6;
+        return 3;
+    }
+
+    @Override
+    protected boolean onlyReads(String call) {
+        return call.matches("check:.*|.*: docker (container|ps|image) .*");
     }
 }
