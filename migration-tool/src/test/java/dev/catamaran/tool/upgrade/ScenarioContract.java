@@ -96,6 +96,20 @@ public abstract class ScenarioContract {
         assertThat(play(row, Optional.of(fault), platform -> platform).hasStruck()).isTrue();
     }
 
+    /** Upgrades the single server of a set-up that a test has changed. */
+    protected Driver.Result upgradeSingleServer() throws Exception {
+        ScenarioRun run =
+                new ScenarioRun(
+                        new Scenario(name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2"),
+                        folders,
+                        Optional.empty());
+        try {
+            return run.upgradeOnce(create(run));
+        } finally {
+            HostNames.askFirst(host -> Optional.empty());
+        }
+    }
+
     private void survivesFaults(Scenario row) throws Exception {
         Set<Point> points = play(row, Optional.empty(), platform -> platform).points;
         assertThat(points).isNotEmpty();

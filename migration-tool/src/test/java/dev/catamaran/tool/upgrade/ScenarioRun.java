@@ -145,6 +145,17 @@ public final class ScenarioRun {
         }
     }
 
+    /** Runs the upgrade, and leaves the judgement to the caller. */
+    Driver.Result upgradeOnce(Setup given) throws Exception {
+        setup = given;
+        try {
+            install();
+            return run(upgrade(false)).orElseThrow();
+        } finally {
+            setup.close();
+        }
+    }
+
     private static boolean hasFinished(Optional<Driver.Result> result) {
         return result.map(Driver.Result::outcome)
                 .filter(Set.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.RESTARTED)::contains)

@@ -14,7 +14,7 @@ class ComposeScenarioTest extends ScenarioContract {
 
     @Override
     protected Setup create(ScenarioRun run) throws Exception {
-        return new EngineSetup(run);
+        return new EngineSetup(run, engine -> {});
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,13 +36,15 @@ final class EngineSetup implements Setup {
     private final boolean compose;
     private final FakeImages images;
     private final FakeEngine engine;
+    private final Consumer<FakeEngine> change;
     private final FakePrograms programs;
 
     /** The check connects to each container. */
     private final ServerSocket httpPort =
             new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
 
-    EngineSetup(ScenarioRun run) throws IOException {
+    EngineSetup(ScenarioRun run, Consumer<FakeEngine> change) throws IOException {
+        this.change = change;
         this.run = run;
         this.compose = run.scenario().setup().equals("compose");
         this.images = new FakeImages(run, httpPort.getLocalPort());
@@ -77,6 +80,7 @@ final class EngineSetup implements Setup {
                 engine.start(engine.create(name, IMAGE, "", volume, "always"));
             }
         }
+        change.accept(engine);
         return images.upgradeFile(
                 run.scenario().setup(),
                 compose ? "project: p, files: [compose.yaml], " : "",

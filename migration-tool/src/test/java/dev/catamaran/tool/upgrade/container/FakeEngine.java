@@ -42,6 +42,8 @@ final class FakeEngine implements FakePrograms.Program {
     /** The ID of each image that is known under another name too. */
     final Map<String, String> tags = new HashMap<>();
 
+    String unhealthyImage = "";
+
     private final Map<String, FakeVolume> volumes = new HashMap<>();
     private final FakeImages images;
     private int serial;
@@ -301,6 +303,9 @@ final class FakeEngine implements FakePrograms.Program {
                 .put("Status", one.pid != 0 ? "running" : "exited")
                 .put("Pid", one.pid)
                 .put("StartedAt", "2020-01-01T00:00:00Z");
+        json.withObjectProperty("State")
+                .putObject("Health")
+                .put("Status", one.image.equals(unhealthyImage) ? "unhealthy" : "healthy");
         json.putObject("HostConfig")
                 .put("NetworkMode", "net")
                 .putObject("RestartPolicy")

@@ -42,7 +42,7 @@ public final class FakeVolume implements Setup.Data {
         kept.clear();
     }
 
-    void setAside(String release) {
+    public void setAside(String release) {
         restore(kept.computeIfAbsent(release, absent -> new TreeMap<>(files)));
     }
 

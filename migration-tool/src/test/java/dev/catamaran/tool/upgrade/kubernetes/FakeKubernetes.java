@@ -33,6 +33,8 @@ final class FakeKubernetes extends ApiClient {
     /** By name; the pod of a Deployment is nacos-0 here. */
     final Map<String, FakePod> pods = new TreeMap<>();
 
+    boolean targetFailsProbes;
+
     private final ObjectNode workload;
     private final boolean isDeployment;
     private final FakeImages images;
@@ -180,6 +182,12 @@ final class FakeKubernetes extends ApiClient {
                         });
     }
 
+    private boolean isReady(String address) {
+        return images.run().processes().answers(address)
+                && !(targetFailsProbes
+                        && new Pod(pods.get(Kubernetes.pod(address)).json).isNacos2());
+    }
+
     private void probe() {
         for (String address : addresses) {
             pods.get(Kubernetes.pod(address))
@@ -188,7 +196,7 @@ final class FakeKubernetes extends ApiClient {
                     .putArray("conditions")
                     .addObject()
                     .put("type", "Ready")
-                    .put("status", images.run().processes().answers(address) ? "True" : "False");
+                    .put("status", isReady(address) ? "True" : "False");
         }
     }
 

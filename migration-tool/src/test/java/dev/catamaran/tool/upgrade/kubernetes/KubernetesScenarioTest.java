@@ -1,13 +1,19 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.file.Way;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class KubernetesScenarioTest extends ScenarioContract {
+
+    private Consumer<FakeKubernetes> change = api -> {};
 
     @Override
     protected String name() {
@@ -16,7 +22,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected Setup create(ScenarioRun run) throws Exception {
-        return new KubernetesSetup(run);
+        return new KubernetesSetup(run, change);
     }
 
     @Override
@@ -27,6 +33,26 @@ class KubernetesScenarioTest extends ScenarioContract {
     @Override
     protected boolean onlyReads(String call) {
         return call.matches("check: exec.*|.*: GET .*");
+    }
+
+    @Test
+    void aServerThatFailsItsProbeIsNotUpgraded() throws Exception {
+        change = api -> api.targetFailsProbes = true;
+
+        Driver.Result result = upgradeSingleServer();
+
+        assertThat(result.outcome()).isEqualTo(Driver.Outcome.FAILED);
+        assertThat(result.message()).contains("to pass its probes");
+    }
+
+    @Test
+    void refusesTheDataOfAnEarlierAttempt() throws Exception {
+        change = api -> api.pods.get("nacos-0").data.setAside("2.5.2");
+
+        Driver.Result result = upgradeSingleServer();
+
+        assertThat(result.outcome()).isEqualTo(Driver.Outcome.REFUSED);
+        assertThat(result.message()).contains("earlier-attempt");
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,9 +28,11 @@ final class KubernetesSetup implements Setup {
 
     private final ScenarioRun run;
     private final FakeImages images;
+    private final Consumer<FakeKubernetes> change;
     private FakeKubernetes api;
 
-    KubernetesSetup(ScenarioRun run) {
+    KubernetesSetup(ScenarioRun run, Consumer<FakeKubernetes> change) {
+        this.change = change;
         this.run = run;
         this.images = new FakeImages(run, 8848);
     }
@@ -59,6 +62,7 @@ final class KubernetesSetup implements Setup {
                                     Fixtures.yaml(
                                             "{selector: {app: nacos}, ports: [{port: 8848}]}")));
         }
+        change.accept(api);
         return text;
     }
 
