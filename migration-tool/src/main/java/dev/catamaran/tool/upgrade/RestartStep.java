@@ -59,6 +59,7 @@ record RestartStep(
             // a deleted pod returns by itself, but only this command resumes what its stop has
             // paused
             job.once(server.start(), node);
+
             sequence.admit(server, node, step);
         } catch (StepFailedException failed) {
             job.setMark(FAILED, "yes");

@@ -317,10 +317,7 @@ class RestartSequenceTest {
                 one.isKilledAt(change, one::restart);
                 one = SwapTest.cluster(change % 4, "2.5.1", "2.5.1")) {
             assertEnds(one, one.restart(), Outcome.RESTARTED, "2.5.1", "change " + change);
-            assertThat(one.cluster.commands)
-                    .filteredOn(command -> command.startsWith("start-same"))
-                    .doesNotHaveDuplicates()
-                    .hasSameSizeAs(one.cluster.machines);
+            assertThat(one.cluster.machines).extracting(machine -> machine.starts).containsOnly(1);
             change += 5;
         }
         assertThat(change).isGreaterThan(100);

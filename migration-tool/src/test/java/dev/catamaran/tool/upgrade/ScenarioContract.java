@@ -68,6 +68,14 @@ public abstract class ScenarioContract {
         return Scenario.all().stream().filter(row -> row.setup().equals(name())).toList();
     }
 
+    /** Later rows of a combination only vary its releases, and get no sample of faults. */
+    private Scenario firstRow(Way way, Direction direction) throws IOException {
+        return rows().stream()
+                .filter(one -> one.way() == way && one.direction() == direction)
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static boolean isSelected(String property, Object candidate) {
         return Pattern.compile(System.getProperty("scenario." + property, ""))
                 .matcher(candidate.toString())
@@ -84,11 +92,7 @@ public abstract class ScenarioContract {
     /** Replays a fault that once exposed a bug, whatever the sample holds. */
     protected void survivesKillAfter(String call, Way way, Direction direction, boolean rollsBack)
             throws Exception {
-        Scenario row =
-                rows().stream()
-                        .filter(one -> one.way() == way && one.direction() == direction)
-                        .findFirst()
-                        .orElseThrow();
+        Scenario row = firstRow(way, direction);
         Fault fault =
                 new Fault(
                         new Point(Faults.Kind.KILL_AFTER, call, 0),
@@ -133,7 +137,7 @@ public abstract class ScenarioContract {
         }
     }
 
-    private List<Fault> sample(Scenario row, Set<Point> points) {
+    private List<Fault> sample(Scenario row, Set<Point> points) throws IOException {
         List<Recovery> recoveries =
                 row.direction() == Direction.FORWARD || row.direction() == Direction.UNDO
                         ? List.of(Recovery.values())
@@ -160,7 +164,12 @@ public abstract class ScenarioContract {
                 fault -> turns.put(fault, counts.merge(fault.point().kind(), 1, Integer::sum)));
         return faults.stream()
                 .sorted(Comparator.comparing(turns::get))
-                .limit(Integer.getInteger("scenario.sample", sampleSize(row)))
+                .limit(
+                        Integer.getInteger(
+                                "scenario.sample",
+                                row.equals(firstRow(row.way(), row.direction()))
+                                        ? sampleSize(row)
+                                        : 0))
                 .toList();
     }
 

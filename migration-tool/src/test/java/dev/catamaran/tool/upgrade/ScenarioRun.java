@@ -172,6 +172,10 @@ public final class ScenarioRun {
 
     /** Returns false if no server has been replaced yet, or if the way back has ended. */
     private boolean rollsBack() throws Exception {
+        if (scenario.way() == Way.SINGLE && !operator.hasUnfinishedJob()) {
+            // the check has not passed, and the command line refuses this before the driver runs
+            return false;
+        }
         Driver.Result result = run(rollback()).orElseThrow();
         if (result.outcome() == Outcome.REFUSED) {
             assertThat(result.message())

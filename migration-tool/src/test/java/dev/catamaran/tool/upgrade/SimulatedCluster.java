@@ -74,6 +74,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         boolean failsWrites;
         boolean awaitsSnapshot;
         int snapshots;
+        int starts;
 
         Machine(String address) {
             this.address = address;
@@ -724,6 +725,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     void launch(Machine machine, Software software) {
         machine.process = software;
+        machine.starts++;
         machine.answersAtMs =
                 machine.hangsAtStart ? Long.MAX_VALUE : nowMs + 2_000 + random.nextInt(40_000);
         machine.hasMemberState |= software == Software.CATAMARAN && !machine.hangsAtStart;

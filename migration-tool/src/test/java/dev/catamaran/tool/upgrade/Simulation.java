@@ -121,6 +121,10 @@ public final class Simulation implements JobStore {
         return saved == null ? jobs + 1 : jobs;
     }
 
+    boolean hasUnfinishedJob() {
+        return saved != null;
+    }
+
     boolean isUndoing() {
         return saved != null && saved.mark(Undo.CAUSE).isPresent();
     }

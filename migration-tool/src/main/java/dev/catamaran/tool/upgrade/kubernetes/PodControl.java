@@ -85,9 +85,22 @@ final class PodControl {
         return pods;
     }
 
+    /** After a return by hand, the ConfigMap still names the servers of the earlier attempt. */
+    private void resetChoices() throws IOException, InterruptedException {
+        if (api.find(Kind.CONFIG_MAP, templates().names().servers()).isEmpty()) {
+            return;
+        }
+        for (Pod pod : all()) {
+            if (pod.isOriginal()) {
+                set.choose(pod.name(), ChosenServer.NACOS1);
+            }
+        }
+    }
+
     /** What comes before the stop of a Nacos 1.x server. */
     void prepareStop(String pod) throws IOException, InterruptedException {
         set.prepare();
+        resetChoices();
         set.use(transitional, templates().names().servers());
         // it would take a pod that is being replaced off the member list, and so out of the raft
         signalPeerFinders("STOP");

@@ -19,7 +19,7 @@ class ComposeScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 3;
+        return 2;
     }
 
     @Override

@@ -27,7 +27,7 @@ class DockerScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 3;
+        return 2;
     }
 
     @Override

@@ -105,9 +105,28 @@ final class FakeKubernetes extends ApiClient {
                         .path("data")
                         .path(name)
                         .asString("none");
+        if (new Pod(pod).isTransitional()
+                && addresses.contains(key + Kubernetes.domain(addresses.get(0)))) {
+            requireOldServersWouldReturn();
+        }
         objects.put("pods/" + name, pod);
         pods.put(key, new FakePod(pod, template.deepCopy(), dataOf(key, pod), choice, images));
         return pod;
+    }
+
+    /** Any other pod could be evicted now, and would run what the ConfigMap says. */
+    private void requireOldServersWouldReturn() {
+        objects.get("configmaps/nacos-upgrade-servers")
+                .path("data")
+                .forEachEntry(
+                        (name, choice) -> {
+                            if (pods.containsKey(name)
+                                    && new Pod(pods.get(name).json).isOriginal()) {
+                                assertThat(choice.asString())
+                                        .as("the choice for %s", name)
+                                        .isEqualTo("nacos1");
+                            }
+                        });
     }
 
     /** The kubelet starts no pod that refers to a missing object. */

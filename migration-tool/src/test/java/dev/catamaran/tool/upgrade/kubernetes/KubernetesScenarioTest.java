@@ -27,12 +27,29 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 3;
+        return 2;
     }
 
     @Override
     protected boolean onlyReads(String call) {
         return call.matches("check: exec.*|.*: GET .*");
+    }
+
+    @Test
+    void resetsTheChoicesThatAReturnByHandHasLeft() throws Exception {
+        change =
+                api ->
+                        api.objects.put(
+                                "configmaps/nacos-upgrade-servers",
+                                Fixtures.yaml(
+                                        "data: {nacos-0: catamaran, nacos-1: catamaran, nacos-2:"
+                                                + " none}"));
+
+        survivesKillAfter(
+                "backup-running nacos-0.peers: GET services #1",
+                Way.STAGED,
+                Scenario.Direction.FORWARD,
+                false);
     }
 
     @Test

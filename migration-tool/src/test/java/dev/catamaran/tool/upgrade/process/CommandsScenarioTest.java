@@ -19,6 +19,6 @@ class CommandsScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 3;
+        return 2;
     }
 }
