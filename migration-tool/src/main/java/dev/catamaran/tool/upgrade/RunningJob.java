@@ -237,13 +237,18 @@ final class RunningJob {
         }
     }
 
-    /** Many stop scripts fail when nothing runs, which is no failure of the step. */
+    /**
+     * An operator's stop script often fails when nothing runs, which is no failure of the step. A
+     * built-in stop that fails may have left a server that hangs.
+     */
     void stopIfRunning(CommandName name, String address, boolean answers)
             throws StepFailedException, InterruptedException {
         try {
             run(name, address);
         } catch (StepFailedException failed) {
-            if (answers) {
+            if (answers
+                    || (observer.file().deployment().isPresent()
+                            && !platform.inspector().isStopped(address))) {
                 throw failed;
             }
             observer.log().accept("  that failed, but nothing answered at " + address + " before");

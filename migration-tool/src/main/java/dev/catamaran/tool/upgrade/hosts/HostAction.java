@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  */
 record HostAction(List<String> command, byte[] script) {
 
+    /** The scripts of each layout, which every poll sends. */
+    private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
+
     static HostAction of(
             Ssh ssh, String destination, Map<String, String> variables, List<String> action) {
         StringBuilder text = new StringBuilder();
@@ -31,7 +35,11 @@ record HostAction(List<String> command, byte[] script) {
                 .forEach((name, value) -> text.append(name + "=" + Bash.quoted(value) + "\n"));
         text.append("set -- " + Bash.line(action) + "\n");
         byte[] script =
-                (text + scripts(variables.getOrDefault("layout", Hosts.IN_PLACE))).getBytes(UTF_8);
+                (text
+                                + SCRIPTS.computeIfAbsent(
+                                        variables.getOrDefault("layout", Hosts.IN_PLACE),
+                                        HostAction::scripts))
+                        .getBytes(UTF_8);
         // dd reads no byte beyond the script
         return new HostAction(
                 ssh.command(

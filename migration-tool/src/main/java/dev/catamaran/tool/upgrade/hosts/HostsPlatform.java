@@ -304,6 +304,8 @@ public final class HostsPlatform implements ServerControl {
         List<String> problems = new ArrayList<>();
         for (Hosts.Host host : hosts.machines()) {
             if (hosts.inPlace() || !host.unit().equals(Hosts.NONE)) {
+                // what the repair could not do shows in the reading
+                at(host.address()).ask("repair-boot");
                 Output output = at(host.address()).ask("boot");
                 problems.addAll(
                         output.exitCode() == 0

@@ -163,7 +163,7 @@ start_later() {
 }
 
 stop_later() {
-    way_back "$1"
+    [ -z "$(pids_of nacos1)" ] || way_back "$1"
     stop_earlier
 }
 
@@ -176,6 +176,15 @@ start_earlier() {
 stop_earlier() {
     refuse_starts
     stop_nacos restarted "$unit"
+}
+
+# Gives a running server its start script back.
+repair_script() {
+    if [ -n "$(pids_of catamaran)" ]; then
+        as_user grep -qF member.lock "$home/$SCRIPT" || write_stub "$(member_script "$dir")"
+    elif [ -n "$(pids_of nacos1)" ] && has_stub && ! as_user grep -qF member.lock "$home/$SCRIPT"; then
+        allow_nacos
+    fi
 }
 
 boot() {

@@ -41,10 +41,36 @@ start_own() {
     fi
 }
 
+# The empty file tells repair_boot that the driver has disabled a unit which may still run.
+disable_for_stop() {
+    as_user touch "$dir/stopping-$1" || true
+    disable "$1"
+}
+
+# A start or a stop that was cut off can leave a server running that a reboot would not bring back.
+# The driver does not always repeat that command, so each of its runs ends with this one.
+repair_boot() {
+    local name drop_in
+    if is_in_place; then repair_script; fi
+    [ "$unit" != none ] || return 0
+    for name in $(as_user ls "$dir" 2>/dev/null | sed -n 's/^stopping-//p'); do
+        if [ "$name" = "$unit" ] || is_own_unit "$name"; then
+            [ "$(systemctl is-active "$name")" != active ] || enable_unit "$name"
+        fi
+        as_user rm -f "$dir/stopping-$name"
+    done
+    drop_in=$(drop_in_file variable)
+    if [ -e "$drop_in" ]; then
+        as_root rm "$drop_in"
+        as_root systemctl daemon-reload
+    fi
+}
+
 stop_own() {
     if is_own_unit "$1$suffix"; then
-        disable "$1$suffix"
+        disable_for_stop "$1$suffix"
         as_root systemctl stop "$1$suffix"
+        as_user rm -f "$dir/stopping-$1$suffix"
     fi
     end_processes "$(pids_of "$1")"
 }
@@ -61,7 +87,7 @@ stop_nacos() {
         state=$(boot_state "$own")
         if [ "$1" != restarted ] && [[ $state = enabled* ]]; then
             [ "$1" != nacos1 ] || as_user touch "$dir/nacos1/was-enabled"
-            disable "$own"
+            disable_for_stop "$own"
         fi
         as_root systemctl stop --job-mode=ignore-dependencies --no-block "$own"
     fi
@@ -70,7 +96,10 @@ stop_nacos() {
         for _ in {1..20}; do ! is_running "$pid" || sleep 0.1; done
         ! is_running "$pid" || as_user kill -KILL "$pid" || true
     done
-    [ -z "$own" ] || stop_unit "$own"
+    if [ -n "$own" ]; then
+        stop_unit "$own"
+        as_user rm -f "$dir/stopping-$own"
+    fi
     end_processes "$pids"
 }
 

@@ -72,9 +72,12 @@ stop_unit() {
     as_root systemctl reset-failed "$1" 2>/dev/null || true
 }
 
+drop_in_file() { echo "${system_root:-}/run/systemd/system/${unit%.service}.service.d/catamaran-$1.conf"; }
+
 # add_drop_in NAME LINE: overrides the operator's unit, at most until a reboot. Prints the file.
 add_drop_in() {
-    local file=${system_root:-}/run/systemd/system/${unit%.service}.service.d/catamaran-$1.conf
+    local file
+    file=$(drop_in_file "$1")
     printf '[Service]\n%s\n' "$2" | as_root sh -ec 'umask 022; mkdir -p "${0%/*}"; cat >"$0"' "$file" &&
         as_root systemctl daemon-reload && echo "$file"
 }

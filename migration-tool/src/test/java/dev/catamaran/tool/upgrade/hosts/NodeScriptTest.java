@@ -349,11 +349,13 @@ class NodeScriptTest {
     }
 
     @Test
-    void aStartScriptThatWouldNotBringNacosBackIsReported() throws Exception {
+    void aStartScriptThatWouldNotBringNacosBackIsReportedAndRepaired() throws Exception {
         startBareHome();
         assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
         prepare(IN_PLACE + action("stop-member"));
         assertThat(bash(IN_PLACE + action("boot")).out()).contains("script-refuses=1");
+        prepare(IN_PLACE + action("repair-boot") + "; nacos/bin/startup.sh -m again");
+        assertStarts("old given", "old again");
     }
 
     @Test
