@@ -87,6 +87,11 @@ public final class Faults {
         requireAlive();
     }
 
+    /** Whether the steps of the current call are being listed, or one of them is to fail. */
+    public synchronized boolean needsSteps() {
+        return !call.isEmpty() && planned.map(point -> point.call().equals(call)).orElse(true);
+    }
+
     /** Declares that the current call can fail in this way at this step. */
     public synchronized void offer(Kind kind, int step) {
         if (!call.isEmpty()) {

@@ -92,10 +92,22 @@ public abstract class ScenarioContract {
     /** Replays a fault that once exposed a bug, whatever the sample holds. */
     protected void survivesKillAfter(String call, Way way, Direction direction, boolean rollsBack)
             throws Exception {
+        survives(Faults.Kind.KILL_AFTER, call, 0, way, direction, rollsBack);
+    }
+
+    /** The same for any kind of fault. */
+    protected void survives(
+            Faults.Kind kind,
+            String call,
+            int step,
+            Way way,
+            Direction direction,
+            boolean rollsBack)
+            throws Exception {
         Scenario row = firstRow(way, direction);
         Fault fault =
                 new Fault(
-                        new Point(Faults.Kind.KILL_AFTER, call, 0),
+                        new Point(kind, call, step),
                         rollsBack ? Recovery.ROLL_BACK : Recovery.RESUME);
         assertThat(play(row, Optional.of(fault), platform -> platform).hasStruck()).isTrue();
     }

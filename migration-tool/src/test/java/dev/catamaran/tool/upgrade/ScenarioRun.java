@@ -133,6 +133,9 @@ public final class ScenarioRun {
                 boolean struckEarlier = faults.hasStruck();
                 Optional<Driver.Result> result = run(stage);
                 if (!struckEarlier && faults.hasStruck() && !hasFinished(result)) {
+                    if (!setup.reactionTime().isZero()) {
+                        cluster.advance(setup.reactionTime().toMillis());
+                    }
                     if (recovery == Recovery.ROLL_BACK && rollsBack()) {
                         return;
                     }

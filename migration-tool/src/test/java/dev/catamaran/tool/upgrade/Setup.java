@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The fake hosts, engine or API server on which one {@link ScenarioRun} takes place. */
@@ -49,6 +50,11 @@ public interface Setup {
 
     /** Asserts that a finished job has left no helper, trial or temporary setting behind. */
     void assertHandedBack() throws Exception;
+
+    /** How long the operator takes to react to a fault. */
+    default Duration reactionTime() {
+        return Duration.ZERO;
+    }
 
     /** Ends the processes that the set-up has started. */
     default void close() throws Exception {}

@@ -1,0 +1,25 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.Faults.Kind;
+import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.file.Way;
+import org.junit.jupiter.api.Test;
+
+class HostsInPlaceScenarioTest extends HostsScenarios {
+
+    @Override
+    protected String name() {
+        return "hosts-in-place";
+    }
+
+    @Test
+    void anUndoRepeatsTheFailedStopOfAServerThatHangs() throws Exception {
+        survives(
+                Kind.KILL_SCRIPT,
+                "stop-catamaran 127.0.0.1: 127.0.0.1 stop-member #1",
+                1,
+                Way.STAGED,
+                Direction.UNDO,
+                false);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.Scenario;
+import dev.catamaran.tool.upgrade.ScenarioContract;
+import dev.catamaran.tool.upgrade.ScenarioRun;
+import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.file.Way;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scenarios of one layout on {@link SimulatedHosts}. */
+abstract class HostsScenarios extends ScenarioContract {
+
+    private final Properties systemProperties = (Properties) System.getProperties().clone();
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+
+    @BeforeEach
+    void installCatamaran(@TempDir Path folder) throws IOException {
+        StandInReleases.unpackCatamaran(folder).forEach(System::setProperty);
+    }
+
+    @AfterEach
+    void restore() {
+        threads.shutdownNow();
+        System.setProperties(systemProperties);
+    }
+
+    @Override
+    protected Setup create(ScenarioRun run) throws IOException {
+        return new SimulatedHosts(run);
+    }
+
+    @Override
+    protected int sampleSize(Scenario scenario) {
+        return scenario.nodes() == 1
+                        || (scenario.way() == Way.ROLLING
+                                && scenario.direction() == Scenario.Direction.ROLLBACK)
+                ? 1
+                : 0;
+    }
+
+    @Override
+    protected boolean onlyReads(String call) {
+        return call.startsWith("check") || call.contains("log-if-ended");
+    }
+
+    /** A run starts thousands of processes and takes seconds, so the rows run side by side. */
+    @Override
+    @TestFactory
+    protected Stream<DynamicTest> scenarios() throws IOException {
+        Set<String> combinations = new HashSet<>();
+        return super.scenarios()
+                // later rows repeat a combination with other releases, which the scripts treat
+                // alike
+                .filter(row -> combinations.add(row.getDisplayName().replaceFirst("-\\d.*", "")))
+                .map(this::start)
+                .toList()
+                .stream();
+    }
+
+    private DynamicTest start(DynamicTest row) {
+        Future<?> result = threads.submit(() -> Assertions.assertDoesNotThrow(row.getExecutable()));
+        return DynamicTest.dynamicTest(row.getDisplayName(), result::get);
+    }
+}

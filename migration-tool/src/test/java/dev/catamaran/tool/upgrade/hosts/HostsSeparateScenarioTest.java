@@ -1,0 +1,30 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import dev.catamaran.tool.upgrade.Faults.Kind;
+import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.file.Way;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+class HostsSeparateScenarioTest extends HostsScenarios {
+
+    @Override
+    protected String name() {
+        return "hosts-separate";
+    }
+
+    @Test
+    @DisabledIfSystemProperty(
+            named = "scenario.seed",
+            matches = ".*[13579]",
+            disabledReason = "the host has no unit")
+    void aRollbackEnablesTheUnitThatAKilledStopHasDisabled() throws Exception {
+        survives(
+                Kind.KILL_SCRIPT,
+                "stop-old 127.0.0.1: 127.0.0.1 stop-earlier #1",
+                2,
+                Way.SINGLE,
+                Direction.FORWARD,
+                true);
+    }
+}

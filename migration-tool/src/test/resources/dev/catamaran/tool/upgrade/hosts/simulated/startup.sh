@@ -1,0 +1,9 @@
+#!/bin/bash
+# Stands in for the start script of Nacos @RELEASE@. See login.sh for descriptor 19.
+standalone=false
+[[ $* != *"-m standalone"* ]] || standalone=true
+BASE_DIR=$(cd "${0%/*}/.." && pwd)
+export BASE_DIR
+# shellcheck disable=SC2086
+_=$("$JAVA_HOME/bin/java" $JAVA_OPT -Xmx512m -Dnacos.standalone=$standalone "-Dnacos.home=$BASE_DIR" \
+    -jar "$BASE_DIR/target/nacos-server.jar" script-of-@RELEASE@ nacos.nacos 19>&1 >>"$BASE_DIR/logs/start.out" 2>&1 &)
