@@ -138,7 +138,7 @@ abstract class ClusterRun {
         measure(
                 () -> {
                     attempt(steps);
-                    Judge.violationsOfRun(figures()).forEach(softly::fail);
+                    Judge.violationsOfRun(row, figures()).forEach(softly::fail);
                 });
     }
 

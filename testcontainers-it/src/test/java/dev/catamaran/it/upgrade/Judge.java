@@ -58,8 +58,12 @@ final class Judge {
     }
 
     /** What must hold over a whole run, whatever happened in it. */
-    static List<String> violationsOfRun(Figures figures) {
+    static List<String> violationsOfRun(Scenario row, Figures figures) {
         List<String> violations = failures(figures, List.of(Kind.CONFIG_DELIVERY, Kind.PROBE));
+        if (!row.then().isEmpty()) {
+            // the second job is never staged, and its bound on config reads holds for both jobs
+            violations.addAll(failures(figures, List.of(Kind.CONFIG_READ)));
+        }
         if (figures.all(Kind.PERSISTENT_WRITE).stream().noneMatch(Observation::ok)) {
             violations.add("no persistent write was acknowledged");
         }

@@ -64,14 +64,32 @@ class JudgeTest {
 
     @Test
     void aRunNeedsAuditedWritesAndMayLoseNone() {
-        assertThat(Judge.violationsOfRun(new Figures(List.of()))).hasSize(2);
+        assertThat(Judge.violationsOfRun(row(""), new Figures(List.of()))).hasSize(2);
         assertThat(
                         Judge.violationsOfRun(
+                                row(""),
                                 new Figures(
                                         List.of(
                                                 seen(Kind.PERSISTENT_WRITE, 1),
                                                 seen(Kind.CONFIG_DELIVERY, 1),
                                                 seen(Kind.LOST_WRITE, 1, "a")))))
                 .containsExactly("lost persistent writes: 1");
+    }
+
+    @Test
+    void aRowWithASecondJobAllowsNoStaleConfig() {
+        Figures figures =
+                new Figures(
+                        List.of(
+                                seen(Kind.PERSISTENT_WRITE, 1),
+                                seen(Kind.CONFIG_DELIVERY, 1),
+                                seen(Kind.CONFIG_READ, 1, "200 1000 in place of 6000")));
+        assertThat(Judge.violationsOfRun(row(""), figures)).isEmpty();
+        assertThat(Judge.violationsOfRun(row("3.1.1"), figures))
+                .containsExactly("CONFIG_READ: [200 1000 in place of 6000]");
+    }
+
+    private static Scenario row(String then) {
+        return Scenario.parse("id,compose,staged,forward,1.4.3,2.5.2," + then + ",");
     }
 }
