@@ -354,7 +354,10 @@ class NodeScriptTest {
         assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
         prepare(IN_PLACE + action("stop-member"));
         assertThat(bash(IN_PLACE + action("boot")).out()).contains("script-refuses=1");
-        prepare(IN_PLACE + action("repair-boot") + "; nacos/bin/startup.sh -m again");
+        prepare(
+                IN_PLACE
+                        + action("repair-boot")
+                        + "; JAVA_HOME=$PWD/jdk nacos/bin/startup.sh -m again");
         assertStarts("old given", "old again");
     }
 
