@@ -19,13 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,6 +73,8 @@ abstract class ClusterRun {
     private Process applications;
     private ProcessArguments arguments;
     private boolean hasGrpc;
+    private boolean probedInJraft;
+    private boolean hasRecordings;
 
     /** Starts nothing. It aborts the test if a supply is missing, and so do the subclasses. */
     ClusterRun(Scenario row) throws IOException {
@@ -123,6 +126,10 @@ abstract class ClusterRun {
         return folder.resolve("logs");
     }
 
+    ZoneId logZone() {
+        return ZoneOffset.UTC;
+    }
+
     /** The secrets by name. */
     Map<String, String> secrets() throws IOException {
         return Map.of("the token secret", TOKEN_SECRET, "the admin's password", Logins.PASSWORD);
@@ -171,6 +178,9 @@ abstract class ClusterRun {
         }
         stopApplications();
         attempt(this::stop);
+        if (hasRecordings) {
+            attempt(this::judgeHeavyLoad);
+        }
         conclude();
     }
 
@@ -243,21 +253,24 @@ abstract class ClusterRun {
 
     /** Runs the driver to its end, which must undo nothing, judges that, and returns its output. */
     String upgrade(String release) throws IOException {
+        if (row.has("heavy")) {
+            request(Workload.BEGIN_HEAVY);
+            // only audited persistent instances are deregistered
+            audit();
+        }
+        probedInJraft = false;
         long from = System.currentTimeMillis();
         if (row.has("kill")) {
             killDriver();
         }
-        AtomicBoolean probed = new AtomicBoolean();
         String output =
                 driver.expect(
                                 0,
                                 running -> {
                                     if (row.isStaged()
-                                            && !probed.get()
+                                            && !probedInJraft
                                             && allInJraft(figures().since(from))) {
-                                        probed.set(true);
-                                        attempt(() -> probe("during"));
-                                        attempt(this::addGrpcApplications);
+                                        onceInJraft();
                                     }
                                     whileUpgrading(running);
                                 },
@@ -265,17 +278,45 @@ abstract class ClusterRun {
                                 FILE,
                                 "--yes")
                         .text();
-        softly.assertThat(probed.get()).as("probed in JRAFT").isEqualTo(row.isStaged());
+        softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
         if (row.has("kill") || row.has("paused-job")) {
             softly.assertThat(output).contains("resuming job");
         }
         assertRelease(release);
+        if (row.has("heavy")) {
+            request(Workload.END_HEAVY);
+            hasRecordings = true;
+        }
         judge("to " + release, period(Judge.Period.STAGED), from);
         if (row.has("no-miss")) {
             Judge.missed(figures().since(from), 0).forEach(softly::fail);
         }
         return output;
+    }
+
+    /** Probes the members and adds the gRPC applications. Every server must be running. */
+    void onceInJraft() {
+        probedInJraft = true;
+        attempt(() -> probe("during"));
+        attempt(this::addGrpcApplications);
+        if (row.has("heavy")) {
+            attempt(this::audit);
+        }
+    }
+
+    private void judgeHeavyLoad() throws IOException {
+        Path home = folder.resolve("applications");
+        JsonMapper json = JsonMapper.shared();
+        Recording run =
+                NacosLogs.addTo(
+                        json.readValue(home.resolve(HeavyLoad.INSTANCES), Recording.class),
+                        logs(),
+                        logZone());
+        ConfigRecording configs =
+                json.readValue(home.resolve(HeavyLoad.CONFIGS), ConfigRecording.class);
+        HeavyJudge.violations(run, figures()).forEach(softly::fail);
+        new ConfigJudge(configs, run).violations().forEach(softly::fail);
     }
 
     /** Is called again and again while the driver upgrades. */

@@ -19,6 +19,7 @@ import dev.catamaran.it.server.SuppliedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,8 +192,8 @@ final class CommandsSetup extends ClusterRun {
                 "upgrade",
                 FILE,
                 "--yes");
-        addGrpcApplications();
-        audit();
+        // after the next kill a server is still starting, and would fail the probes
+        onceInJraft();
         driver.killWhen(output -> count("start-nacos2") == 2, "upgrade", FILE, "--yes");
     }
 
@@ -207,9 +208,25 @@ final class CommandsSetup extends ClusterRun {
     @Override
     void afterUpgrade() {
         softly.assertThat(count("start-nacos2")).as("starts of Nacos 2.x").isEqualTo(3);
+        assertNoPauseOrLock();
+    }
+
+    @Override
+    void judge(String title, Judge.Period period, long from) throws IOException {
+        super.judge(title, period, from);
+        if (row.direction().equals("rollback")) {
+            assertNoPauseOrLock();
+        }
+    }
+
+    @Override
+    ZoneId logZone() {
+        return ZoneId.systemDefault();
+    }
+
+    private void assertNoPauseOrLock() {
         softly.assertThat(pausedServers()).as("servers with paused checks").isZero();
         for (ServerNode node : cluster.nodes()) {
-
             attempt(
                     () ->
                             assertThat(

@@ -36,6 +36,7 @@ final class Deployments {
     private final ExpectedInstances expected;
     private final Timeline timeline;
     private int count;
+    private boolean paused;
 
     Deployments(
             String protocol,
@@ -50,7 +51,16 @@ final class Deployments {
         this.timeline = timeline;
     }
 
-    Observation next(Background background) throws IOException {
+    /** Returns when no deployment is under way. */
+    synchronized void setPaused(boolean paused) {
+        this.paused = paused;
+    }
+
+    synchronized Optional<Observation> nextUnlessPaused(Background background) throws IOException {
+        return paused ? Optional.empty() : Optional.of(next(background));
+    }
+
+    private Observation next(Background background) throws IOException {
         long from = clock.now();
         Provider provider = provider(count++);
         List<String> errors = attempt(() -> register(provider));

@@ -190,7 +190,6 @@ record Figures(List<Observation> observations) {
             addFailures(lines, "audits of a server that lacked an edit", Kind.EDITS);
         }
         addProblems(lines, "wrong configs at a client", Kind.CONFIG_WRONG);
-        problems(Kind.DEADLINE).forEach(late -> lines.add("    " + late));
         lines.add("failed SDK calls: " + failedCalls().size());
         addFailures(lines, "configs read wrong", Kind.CONFIG_READ);
         addFailures(lines, "config publishes failed", Kind.CONFIG_PUBLISH);

@@ -38,12 +38,7 @@ final class Judge {
     /** The kinds of observation of which none may fail in a period. */
     private static List<Kind> mustSucceed(Period period) {
         return switch (period) {
-            case STAGED ->
-                    List.of(
-                            Kind.CONFIG_PUBLISH,
-                            Kind.CONFIG_WRONG,
-                            Kind.OFFLINE_IN_SERVICE,
-                            Kind.DEADLINE);
+            case STAGED -> List.of(Kind.CONFIG_PUBLISH, Kind.CONFIG_WRONG, Kind.OFFLINE_IN_SERVICE);
             case ROLL ->
                     List.of(
                             Kind.CONFIG_READ,

@@ -56,7 +56,7 @@ class JudgeTest {
                                 seen(Kind.CONFIG_PUBLISH, 1, "refused"),
                                 seen(Kind.PERSISTENT_WRITE, 15_001, "refused"),
                                 seen(Kind.LISTING, 1, "a"),
-                                seen(Kind.DEADLINE, 1, "late")));
+                                seen(Kind.CONFIG_WRONG, 1, "absent")));
         assertThat(Judge.violations(Judge.Period.STAGED, figures)).hasSize(5);
         assertThat(Judge.violations(Judge.Period.STAGED_UNDO, figures)).hasSize(1);
         assertThat(Judge.violations(Judge.Period.OUTAGE, figures)).isEmpty();

@@ -30,10 +30,8 @@ record Observation(
         CONFIG_DELIVERY,
         /** A server's answer for the config; wrong if it is absent or 5 s behind a publish. */
         CONFIG_READ,
-        /** A listener was told that its config is gone, or a beta reached the wrong address. */
+        /** A listener was told that its config is gone. */
         CONFIG_WRONG,
-        /** An instance or a config showed later than the {@link Timeline} allows. */
-        DEADLINE,
         /** A registration and a deregistration; each problem is a failed call. */
         DEPLOYMENT,
         /** The instances that a consumer's or a server's list had more than once. */

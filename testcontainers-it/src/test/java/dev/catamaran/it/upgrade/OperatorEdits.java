@@ -28,13 +28,13 @@ record OperatorEdits(String service, String offlineIp, String reweightedIp) {
     void apply(NacosClient provider, NacosApi server) {
         untilAcknowledged(() -> provider.registerEphemeral(service, offlineIp, PORT));
         untilAcknowledged(() -> get(server, INSTANCE, Map.of("ip", offlineIp)));
-        takeOffline(server);
+        setEnabled(server, false);
         put(server, INSTANCE, Map.of("ip", reweightedIp, "weight", "" + WEIGHT));
         put(server, SERVICE, Map.of("protectThreshold", "" + THRESHOLD, "metadata", "team=a"));
     }
 
-    void takeOffline(NacosApi server) {
-        put(server, INSTANCE, Map.of("ip", offlineIp, "enabled", "false"));
+    void setEnabled(NacosApi server, boolean enabled) {
+        put(server, INSTANCE, Map.of("ip", offlineIp, "enabled", "" + enabled));
     }
 
     /** The edits that are not in force at a server. */

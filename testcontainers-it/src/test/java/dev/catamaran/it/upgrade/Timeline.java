@@ -12,10 +12,8 @@ import dev.catamaran.history.instances.Recording.Listing;
 import dev.catamaran.history.instances.Recording.Role;
 import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.history.instances.Recording.Tenure;
-import dev.catamaran.history.instances.Violation;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.judgement.Phase;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,17 +23,15 @@ import java.util.Map;
  * starts from the servers' answers alone, so it works on every platform.
  */
 final class Timeline {
-    /** Nacos replicates a write, and notifies listeners, after it has acknowledged the write. */
-    private static final long UNREPLICATED_MS = 2_000;
-
     private final Recorder recorder = new Recorder();
     private final Map<String, Tenure> tenures = new HashMap<>();
     private final Map<String, Long> lastAnswers = new HashMap<>();
     private final Map<String, Span> stops = new HashMap<>();
-    private final List<Span> nacosStops = new ArrayList<>();
+    private final Map<List<String>, List<NacosClient.Instance>> consumerLists = new HashMap<>();
     private long stepSince = Recording.NEVER;
     private long pausedSince = Recording.NEVER;
     private boolean finalized;
+    private boolean recordsLists;
 
     Timeline() {
         recorder.addConsumer1x(Observation.HTTP);
@@ -68,9 +64,6 @@ final class Timeline {
             recorder.put(
                     new Tenure(
                             last.name(), last.role(), new Span(last.running().from(), time), stop));
-            if (role == Role.NACOS_2) {
-                recorder.addSnapshotLoad(stop.to());
-            }
         }
         if (last == null || stop != null) {
             Tenure next =
@@ -90,9 +83,6 @@ final class Timeline {
             Span stop = new Span(lastAnswers.get(server), time);
             stops.put(server, stop);
             stepSince = Math.min(stepSince, stop.from());
-            if (tenures.get(server).role().isNacos()) {
-                nacosStops.add(stop);
-            }
         }
     }
 
@@ -108,14 +98,51 @@ final class Timeline {
         pausedSince = checksPaused ? Math.min(pausedSince, time) : Recording.NEVER;
     }
 
-    synchronized boolean isAtNacosStop(long acknowledged) {
-        return nacosStops.stream()
-                .anyMatch(stop -> stop.overlaps(acknowledged, acknowledged + UNREPLICATED_MS));
+    synchronized boolean isMember(String server) {
+        return tenures.containsKey(server)
+                && !stops.containsKey(server)
+                && tenures.get(server).role() == Role.CATAMARAN;
+    }
+
+    void switched(String ip, boolean enabled, Span call) {
+        recorder.update(
+                ip + ":" + PORT,
+                one ->
+                        enabled
+                                ? one.switched(one.switchOff(), call)
+                                : one.switched(call, Span.NONE));
+    }
+
+    void quiet(Span period) {
+        recorder.addQuiet(period);
+    }
+
+    /** Lists are recorded, and so judged, from now on. */
+    synchronized void recordLists() {
+        recordsLists = true;
+    }
+
+    synchronized void heard(String consumer, String service, List<NacosClient.Instance> list) {
+        consumerLists.put(List.of(consumer, service), list);
+        long now = recorder.now();
+        listed(consumer, service, new Span(now, now), list);
+    }
+
+    /**
+     * Records the consumers' lists again, since one that gets no push would otherwise go unjudged.
+     */
+    synchronized void sampleConsumers() {
+        long now = recorder.now();
+        consumerLists.forEach(
+                (key, list) -> listed(key.get(0), key.get(1), new Span(now, now), list));
     }
 
     /** The observer is a server that has answered, or the protocol of a consumer. */
     synchronized void listed(
             String observer, String service, Span call, List<NacosClient.Instance> list) {
+        if (!recordsLists) {
+            return;
+        }
         List<Host> hosts =
                 list.stream()
                         .filter(NacosClient.Instance::enabled)
@@ -128,7 +155,7 @@ final class Timeline {
                         : new Listing(server.name(), server.role(), service, call, hosts));
     }
 
-    List<Violation> violations() {
-        return new EphemeralJudge(recorder.snapshot(List.of())).violations();
+    Recording recording() {
+        return recorder.snapshot(List.of());
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.history.instances.EphemeralJudge;
 import dev.catamaran.history.instances.Lifetime.Ending;
 import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.history.instances.Violation;
@@ -13,6 +14,7 @@ class TimelineTest {
     private final Timeline timeline = new Timeline();
 
     private List<Violation> whenACrashedInstanceIsListedAfter50Seconds() {
+        timeline.recordLists();
         timeline.registered("orders", "127.0.0.2", Observation.HTTP, new Span(0, 0));
         timeline.ended("127.0.0.2", Ending.CRASHED, new Span(10_000, 10_000));
         timeline.answered("a", "JRAFT", 60_000);
@@ -21,7 +23,7 @@ class TimelineTest {
                 "orders",
                 new Span(60_000, 60_000),
                 List.of(new NacosClient.Instance("127.0.0.2:8080", true, true)));
-        return timeline.violations();
+        return new EphemeralJudge(timeline.recording()).violations();
     }
 
     @Test
@@ -38,7 +40,5 @@ class TimelineTest {
         timeline.answered("b", "LEGACY", 20_000);
         timeline.clusterSeen(true, false, 21_000);
         assertThat(whenACrashedInstanceIsListedAfter50Seconds()).isEmpty();
-        assertThat(timeline.isAtNacosStop(14_000)).isTrue();
-        assertThat(timeline.isAtNacosStop(17_000)).isFalse();
     }
 }

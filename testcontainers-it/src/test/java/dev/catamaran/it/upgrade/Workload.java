@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.history.instances.Recording.Span;
-import dev.catamaran.history.instances.Violation;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.server.NacosConfigClient;
@@ -42,8 +41,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The applications of every scenario. They are a process of their own, because they have their own
  * network namespace. The process writes an {@link Observation} per line, and reads requests from
- * standard input: {@code audit}, {@code probe STAGE}, {@link #GRPC}, {@link #EDIT} or {@link
- * #END_WRITES}.
+ * standard input: {@code audit}, {@code probe STAGE}, or one of the constants from {@link #GRPC}
+ * on.
  */
 final class Workload {
 
@@ -66,17 +65,19 @@ final class Workload {
     static final String GRPC = "add gRPC applications";
     static final String EDIT = "edit instances and services";
     static final String END_WRITES = "end the writes";
+    static final String BEGIN_HEAVY = "begin the heavy period";
+    static final String END_HEAVY = "end the heavy period";
 
     /** Their hashes are consecutive, so every server owns some whether two or three are up. */
     static final List<String> SERVICES =
             List.of("app-0", "app-1", "app-2", "app-3", "app-4", "app-5");
 
-    private static final List<String> STORES = List.of("store-0", "store-1", "store-2");
+    static final List<String> STORES = List.of("store-0", "store-1", "store-2");
 
     /**
      * Servers check persistent instances on their own loopback, where 8080 is the console of 3.x.
      */
-    private static final int STORE_PORT = 7070;
+    static final int STORE_PORT = 7070;
 
     static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
@@ -126,6 +127,8 @@ final class Workload {
     private volatile GrpcApplications grpc;
     private volatile boolean pollsGrpc;
     private volatile boolean writing = true;
+    private final List<Deployments> deployments = new ArrayList<>();
+    private HeavyLoad heavyLoad;
     private int writes;
     private int grpcWrites;
     private long lastSample;
@@ -207,10 +210,8 @@ final class Workload {
                 .atMost(START_LIMIT)
                 .until(() -> missingAtConsumer().isEmpty());
         if (heavy) {
-            takeOneOffline();
-            startBetas(background);
-            background.repeat(Duration.ofMillis(500), this::watchCluster);
-            background.repeat(Duration.ofMillis(500), this::checkListeners);
+            heavyLoad = new HeavyLoad(servers, login, timeline, deployments, background, folder);
+            heavyLoad.start(provider);
         }
         lastSample = clock.now();
         background.repeat(Duration.ofMillis(250), this::sampleConsumer);
@@ -226,9 +227,11 @@ final class Workload {
     }
 
     private void deploy(Background background, String protocol, List<NacosClient> clients) {
-        Deployments deployments = new Deployments(protocol, clients, heavy, expected, timeline);
+        Deployments added = new Deployments(protocol, clients, heavy, expected, timeline);
+        deployments.add(added);
         background.repeat(
-                CHANGE_PAUSE.dividedBy(heavy ? 2 : 1), () -> write(deployments.next(background)));
+                CHANGE_PAUSE.dividedBy(heavy ? 2 : 1),
+                () -> added.nextUnlessPaused(background).ifPresent(this::write));
     }
 
     private void registeredSteady(String service, String ip, String protocol) {
@@ -241,7 +244,7 @@ final class Workload {
         long now = clock.now();
         check(consumer, "", now, list);
         if (heavy) {
-            timeline.listed(consumer, service, new Span(now, now), list);
+            timeline.heard(consumer, service, list);
         }
     }
 
@@ -253,88 +256,6 @@ final class Workload {
                     "",
                     CONFIG,
                     List.of("a listener got 'not found'"));
-        }
-    }
-
-    private void checkListeners() {
-        long now = clock.now();
-        Map.Entry<Long, Long> due = publishedAt.floorEntry(now - REPLICATION.toMillis());
-        // a new listener has no value yet
-        if (due != null
-                && delivered() > 0
-                && delivered() < due.getValue()
-                && !timeline.isAtNacosStop(due.getKey())) {
-            observe(
-                    Kind.DEADLINE,
-                    now,
-                    "",
-                    CONFIG,
-                    List.of("a listener lacks the value of " + Observation.time(due.getKey())));
-        }
-    }
-
-    private void watchCluster() {
-        boolean allUp = true;
-        boolean paused = false;
-        for (NacosApi server : servers) {
-            try {
-                paused |=
-                        server.get("/v1/ns/operator/switches", Map.of())
-                                .text()
-                                .contains("\"healthCheckEnabled\":false");
-                String nodes = server.get("/v1/core/cluster/nodes", Map.of()).text();
-                allUp &= nodes.split("\"state\":\"UP\"", -1).length > servers.size();
-            } catch (IOException down) {
-                allUp = false;
-            }
-        }
-        timeline.clusterSeen(allUp, paused, clock.now());
-    }
-
-    private void takeOneOffline() {
-        OperatorEdits edit = new OperatorEdits(SERVICES.get(0), "127.16.0.9", "");
-        untilAcknowledged(() -> provider.registerEphemeral(edit.service(), edit.offlineIp(), PORT));
-        // Nacos 1.x can undo an edit during the first replication of a service
-        clock.idle(Duration.ofSeconds(15));
-        edit.takeOffline(servers.get(0));
-        expected.takenOffline(edit.offlineIp(), clock.now() + REPLICATION.toMillis());
-    }
-
-    /**
-     * Publishes a beta for the applications and one for another address, and keeps reading both.
-     */
-    private void startBetas(Background background) {
-        for (String ip : List.of(IP, "127.9.9.9")) {
-            String dataId = "beta-for-" + ip;
-            Optional<String> wanted = Optional.of(ip.equals(IP) ? "beta" : "release");
-            Map<String, String> beta =
-                    Map.of("dataId", dataId, "group", "DEFAULT_GROUP", "content", "beta");
-            untilAcknowledged(() -> publisher.publish(dataId, "release"));
-            // Nacos 1.4.1 never caches a release whose beta follows at once
-            clock.idle(REPLICATION);
-            untilAcknowledged(
-                    () ->
-                            assertThat(
-                                            servers.get(0)
-                                                    .send(
-                                                            "POST",
-                                                            "/v1/cs/configs",
-                                                            beta,
-                                                            Map.of("betaIps", ip))
-                                                    .text())
-                                    .isEqualTo("true"));
-            clock.idle(REPLICATION);
-            Recorder.Call read =
-                    () -> {
-                        Optional<String> value = listener.read(dataId);
-                        if (!value.equals(wanted)) {
-                            throw new IOException(
-                                    dataId + " was read as " + value.orElse("absent"));
-                        }
-                    };
-            background.repeat(
-                    Duration.ofMillis(300),
-                    () -> observe(Kind.CONFIG_WRONG, clock.now(), "", dataId, attempt(read)));
         }
     }
 
@@ -375,6 +296,10 @@ final class Workload {
                 edit();
             } else if (request.equals(END_WRITES)) {
                 writing = false;
+            } else if (request.equals(BEGIN_HEAVY)) {
+                heavyLoad.begin(provider);
+            } else if (request.equals(END_HEAVY)) {
+                heavyLoad.end();
             }
             background.assertNoFailure();
             observe(Kind.DONE, from, "", request, List.of());
@@ -394,6 +319,9 @@ final class Workload {
         List<NacosClient> clients = List.of(grpc.newClient(), grpc.newClient(), grpc.newClient());
         deploy(background, Observation.GRPC, clients);
         background.repeat(Duration.ofSeconds(2), () -> writePersistentBy(clients.get(0)));
+        if (heavy) {
+            heavyLoad.addGrpc(grpc.newClient());
+        }
     }
 
     /**
@@ -580,6 +508,9 @@ final class Workload {
         if (!steadyMissing.isEmpty()) {
             observe(Kind.STEADY_MISSING, from, server.address(), role, steadyMissing);
         }
+        if (heavy) {
+            attempt(() -> list(server, role, STORES));
+        }
     }
 
     /** A refusal is no answer: clients try elsewhere. */
@@ -649,7 +580,9 @@ final class Workload {
                     role.equals(Observation.NACOS) ? role : Observation.MEMBER,
                     from,
                     listed);
-            if (heavy && ephemeral) {
+            if (heavy) {
+                // of the persistent instances, only the one whose health flaps is recorded
+                listed.removeIf(one -> !ephemeral && !one.address().startsWith(IP + ":"));
                 timeline.listed(server.address(), service, new Span(from, clock.now()), listed);
             }
         }
@@ -672,14 +605,6 @@ final class Workload {
         }
         lacking.forEach((ip, where) -> observe(Kind.LOST_WRITE, from, "", ip, where));
         audited.addAll(written);
-        for (Violation late : timeline.violations()) {
-            observe(
-                    Kind.DEADLINE,
-                    late.time(),
-                    late.observer(),
-                    "",
-                    List.of(late.text(Observation::time)));
-        }
         List<String> late =
                 delivered() < value ? List.of("the listener lacks " + value) : List.of();
         observe(Kind.CONFIG_DELIVERY, from, "", CONFIG, late);
