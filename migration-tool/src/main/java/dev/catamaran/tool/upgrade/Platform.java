@@ -24,6 +24,10 @@ public interface Platform {
         run(name, address);
     }
 
+    /** Does the rest of a start that was cut off, although its server answers. */
+    default void finishStart(CommandName start, String address, Step step)
+            throws StepFailedException, InterruptedException {}
+
     /**
      * The end of a server's log, if its process has ended since this command started it. Empty if
      * it runs, or if that is unknown. Called from another thread than {@link #run}.

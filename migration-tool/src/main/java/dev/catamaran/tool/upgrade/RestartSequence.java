@@ -235,6 +235,7 @@ final class RestartSequence {
      */
     void admit(ManagedServer server, String node, Step step)
             throws IOException, StepFailedException, InterruptedException {
+        job.finishStart(server.start(), node);
         boolean joins = isCluster() && !server.isMember();
         watcher.follow(server.start(), node);
         ExpiryPause pause = new ExpiryPause(observer, job);

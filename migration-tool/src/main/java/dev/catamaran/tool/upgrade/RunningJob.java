@@ -206,15 +206,24 @@ final class RunningJob {
     private void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
         observer.log().accept("  " + name.key() + " " + address);
+        platform.run(name, address, stepWithReleases());
+    }
+
+    private Step stepWithReleases() {
         Step step = progress.current().orElseThrow();
-        platform.run(
-                name,
-                address,
-                new Step(
-                        step.kind(),
-                        step.number(),
-                        mark(JobProgress.FROM).orElse(step.from()),
-                        step.to()));
+        return new Step(
+                step.kind(), step.number(), mark(JobProgress.FROM).orElse(step.from()), step.to());
+    }
+
+    /**
+     * A killed run may have brought a server up, but not yet made it the one that a reboot starts.
+     */
+    void finishStart(CommandName name, String address)
+            throws IOException, StepFailedException, InterruptedException {
+        if (mark(key(name, address)).equals(Optional.of(BEGUN))) {
+            platform.finishStart(name, address, stepWithReleases());
+            setMark(key(name, address), DONE);
+        }
     }
 
     /** Stops a server, and waits until it no longer answers. */

@@ -45,6 +45,12 @@ record ObservedPlatform(
     }
 
     @Override
+    public void finishStart(CommandName start, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        real.finishStart(start, address, step);
+    }
+
+    @Override
     public Optional<String> logIfEnded(CommandName start, String address)
             throws InterruptedException {
         // only a command ends a simulated process, and these polls would take most of a run's time

@@ -51,9 +51,28 @@ public final class CommandTranslator implements Platform {
         try {
             translate(new Request(name, address, step.from(), step.to()), step.kind());
         } catch (IOException e) {
-            throw new StepFailedException(
-                    "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
+            throw failure(name, address, e);
         }
+    }
+
+    @Override
+    public void finishStart(CommandName start, String address, Step step)
+            throws StepFailedException, InterruptedException {
+        if (start != CommandName.START_OLD) {
+            run(start, address, step);
+            return;
+        }
+        try {
+            // the data is back already, and must not be touched while its server runs
+            start(new Request(start, address, step.from(), step.to()), ServerRole.OLD);
+        } catch (IOException e) {
+            throw failure(start, address, e);
+        }
+    }
+
+    private static StepFailedException failure(CommandName name, String address, IOException e) {
+        return new StepFailedException(
+                "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
     }
 
     private void translate(Request request, Step.Kind step)

@@ -33,7 +33,7 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The platform's decisions, from what Docker reports. ComposeUpgradeIT runs it on an engine. */
+/** The platform's decisions, from what Docker reports. ScenarioIT runs it on an engine. */
 class ComposeTest {
 
     private static final String SERVICE =

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The platform's decisions, from what a host reports. HostsUpgradeIT runs it on real hosts. */
+/** The platform's decisions, from what a host reports. ScenarioIT runs it on real hosts. */
 class HostsTest {
 
     private static final String HEALTHY =

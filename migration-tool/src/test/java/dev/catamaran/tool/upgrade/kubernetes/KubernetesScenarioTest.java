@@ -89,4 +89,13 @@ class KubernetesScenarioTest extends ScenarioContract {
                 Scenario.Direction.RESTART,
                 false);
     }
+
+    @Test
+    void aResumedRollbackGivesTheOtherPodsTheirTemplateBack() throws Exception {
+        survivesKillAfter(
+                "start-old nacos-1.peers: DELETE pods/nacos-1 #1",
+                Way.ROLLING,
+                Scenario.Direction.ROLLBACK,
+                false);
+    }
 }

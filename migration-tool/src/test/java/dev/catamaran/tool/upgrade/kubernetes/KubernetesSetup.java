@@ -16,6 +16,8 @@ import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +78,37 @@ final class KubernetesSetup implements Setup {
     public Platform open(PlatformContext context) {
         ServerControl control = new KubernetesPlatform(context, new Workspace(run.folder()), api);
         HostNames.askFirst(host -> Optional.of(InetAddress.getLoopbackAddress()));
-        return new CommandTranslator(context, control);
+        return new CommandTranslator(
+                context,
+                (ServerControl)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {ServerControl.class},
+                                (proxy, method, arguments) -> {
+                                    if (method.getName().equals("probeDelay")) {
+                                        assertNoPodWouldBeDowngraded();
+                                    }
+                                    try {
+                                        return method.invoke(control, arguments);
+                                    } catch (InvocationTargetException e) {
+                                        throw e.getCause();
+                                    }
+                                }));
+    }
+
+    /**
+     * Whenever a server is admitted: an evicted pod must return in a release that can read its
+     * data.
+     */
+    private void assertNoPodWouldBeDowngraded() {
+        if (run.scenario().way() == Way.ROLLING
+                && api.pods.values().stream()
+                        .flatMap(pod -> pod.server().stream())
+                        .anyMatch(server -> server.release().equals(run.scenario().to()))) {
+            assertThat(api.objects.get("statefulsets/nacos").findValuesAsString("image"))
+                    .as("the template")
+                    .contains("nacos:" + run.scenario().to());
+        }
     }
 
     @Override
