@@ -277,8 +277,24 @@ public final class Admission {
                 resumed()
                         .map(progress -> progress.turnedBack(steps))
                         .orElseGet(() -> JobProgress.of(true, steps, paused()));
-        return first.map(node -> back.withMarks(marks -> marks.put(JobProgress.NODE, node)))
-                .orElse(back);
+        // a single server that the job has not yet reopened lacks the operators' edits, so the
+        // baseline from before its start stays
+        Optional<String> baseline =
+                resumed()
+                        .filter(
+                                progress ->
+                                        observer.file().way() == Way.SINGLE
+                                                && replacing.isPresent()
+                                                && progress.mark(Swap.OUTAGE).isEmpty()
+                                                && cluster.nodes()
+                                                        .get(0)
+                                                        .runsAtLeast(progress.target()))
+                        .flatMap(progress -> progress.mark(Gate.BASELINE));
+        return back.withMarks(
+                marks -> {
+                    first.ifPresent(node -> marks.put(JobProgress.NODE, node));
+                    baseline.ifPresent(taken -> marks.put(Gate.BASELINE, taken));
+                });
     }
 
     private Optional<JobProgress> resumed() {

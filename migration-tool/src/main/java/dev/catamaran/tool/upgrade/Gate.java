@@ -33,7 +33,7 @@ record Gate(
         Canaries canaries,
         Set<String> accepted,
         AtomicReference<Optional<Gate.Passed>> passed) {
-    private static final String BASELINE = "baseline";
+    static final String BASELINE = "baseline";
 
     /** For this long, the reading that passed a gate serves as the next step's baseline. */
     private static final long REUSE_MS = 10_000;

@@ -38,7 +38,7 @@ record Swap(
     /**
      * The mark with the seconds until it served again, which a resumed step must not count anew.
      */
-    private static final String OUTAGE = "outage";
+    static final String OUTAGE = "outage";
 
     /** Marks that the records of a single server were saved before its stop. */
     private static final String CARRYING = "carrying";

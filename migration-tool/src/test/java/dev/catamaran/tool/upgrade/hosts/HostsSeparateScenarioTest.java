@@ -14,6 +14,15 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     }
 
     @Test
+    void aRollbackRestoresTheEditsThatAKilledRunHadNotSetAgain() throws Exception {
+        survivesKillAfter(
+                "start-new 127.0.0.1: 127.0.0.1 start-later #1",
+                Way.SINGLE,
+                Direction.FORWARD,
+                true);
+    }
+
+    @Test
     @DisabledIfSystemProperty(
             named = "scenario.seed",
             matches = ".*[13579]",
