@@ -18,7 +18,9 @@ start_companion() {
     start_own catamaran-companion "${words[@]}"
 }
 
+# The last command of an upgrade or a rollback, so it also ends the trial member of a killed script.
 stop_companion() {
+    end_trial
     stop_own catamaran-companion
     as_user rm -f "$dir/catamaran-companion.pid"
 }
@@ -35,14 +37,16 @@ free_port() {
 }
 
 end_trial() {
-    local pid
+    local pid work=$dir/trial/member home=$dir/trial/member/home
     for pid in $(pids_of catamaran); do as_user kill -KILL "$pid" || true; end_processes "$pid"; done
     as_user rm -rf "$work"
 }
 
 # Starts a member as the layout will, but alone, on loopback and in an empty home.
 prove_member() {
-    local deadline=$((SECONDS + 240)) log
+    local deadline=$((SECONDS + 240)) started='catamaran ready' log
+    # with authentication, it is ready only once a Nacos server has told it the permissions
+    [ -n "$companion" ] || started+='|knowledge=APPLIED'
     work=$dir/trial/member home=$dir/trial/member/home listen=address
     address=127.0.0.1:$(free_port) log=$work/logs/catamaran.out
     end_trial
@@ -50,7 +54,7 @@ prove_member() {
     as_user mkdir -p "$work/logs" "$home/conf" "$dir/tmp"
     # the variable overrides any address server in the old server's settings
     start_trial_member env "CATAMARAN_MEMBERS=$address"
-    until as_user grep -qs 'catamaran ready' "$log"; do
+    until as_user grep -qsE "$started" "$log"; do
         if ! is_running "$(as_user cat "$work/catamaran.pid")" || ((SECONDS > deadline)); then
             fail "the trial member has ended, or was not ready in four minutes:"$'\n'"$(as_user tail -n 400 "$log" | excerpt)"
         fi
