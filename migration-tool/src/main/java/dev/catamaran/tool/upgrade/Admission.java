@@ -193,12 +193,11 @@ public final class Admission {
         return !stores.stream().allMatch(Stores::isClosed);
     }
 
-    /** The progress with which a rollback begins or goes on. */
-    public JobProgress rollback() throws StepFailedException {
-        return rollback(Optional::empty);
-    }
-
-    /** The same, given the release of a single server that no longer starts after its upgrade. */
+    /**
+     * The progress with which a rollback begins or goes on.
+     *
+     * @param targetRelease that of a single server that no longer starts after its upgrade
+     */
     public JobProgress rollback(Supplier<Optional<String>> targetRelease)
             throws StepFailedException {
         refuseOtherDrivers();

@@ -3,11 +3,11 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Stores;
-import dev.catamaran.tool.upgrade.plan.SwapPlanner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record DoubleWrite(Observer observer) {
             if (node.release().isEmpty()) {
                 throw new IOException(node.address() + ": " + String.join("; ", node.problems()));
             }
-            if (node.release().filter(SwapPlanner::hasTwoStores).isPresent()) {
+            if (node.release().filter(NacosReleases::reportsDoubleWrite).isPresent()) {
                 stores.put(node.address(), client().stores(node.address()));
             }
         }

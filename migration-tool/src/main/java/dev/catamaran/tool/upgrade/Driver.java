@@ -74,27 +74,7 @@ public final class Driver {
             String operator,
             String host,
             Set<String> accepted,
-            Predicate<Step> confirms) {
-
-        /** Accepts no change. */
-        public Options(
-                Optional<String> until,
-                boolean acceptMissing,
-                boolean takeOver,
-                Predicate<OrderResult> confirmsFinalize,
-                String operator,
-                String host) {
-            this(
-                    until,
-                    acceptMissing,
-                    takeOver,
-                    confirmsFinalize,
-                    operator,
-                    host,
-                    Set.of(),
-                    step -> false);
-        }
-    }
+            Predicate<Step> confirms) {}
 
     private final Observer observer;
     private final UpgradeFile file;

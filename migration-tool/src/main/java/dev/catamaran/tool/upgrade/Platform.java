@@ -14,15 +14,11 @@ public interface Platform {
      * Runs a command for the node or companion at an address, and returns when it has ended. The
      * output of {@code pack-records} is kept, as the input of each later {@code unpack-records}.
      *
+     * @param step has the releases, which a platform needs outside the staged way
      * @throws StepFailedException if it fails or hangs, with its output
      */
-    void run(CommandName name, String address) throws StepFailedException, InterruptedException;
-
-    /** The same within a step, whose releases a platform needs outside the staged way. */
-    default void run(CommandName name, String address, Step step)
-            throws StepFailedException, InterruptedException {
-        run(name, address);
-    }
+    void run(CommandName name, String address, Step step)
+            throws StepFailedException, InterruptedException;
 
     /** Does the rest of a start that was cut off, although its server answers. */
     default void finishStart(CommandName start, String address, Step step)

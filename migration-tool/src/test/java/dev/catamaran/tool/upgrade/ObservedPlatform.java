@@ -18,12 +18,6 @@ record ObservedPlatform(
         implements Platform {
 
     @Override
-    public void run(CommandName name, String address)
-            throws StepFailedException, InterruptedException {
-        run(name, address, Step.of(Step.Kind.PREFLIGHT));
-    }
-
-    @Override
     public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
         cluster.commands.add(name.key() + " " + address);

@@ -15,11 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProbeGateTest {
     private record Probed(SimulatedCluster cluster, long passesAtMs, Duration delay)
             implements Platform, PlatformInspector {
-        @Override
-        public void run(CommandName name, String address)
-                throws StepFailedException, InterruptedException {
-            cluster.run(name, address);
-        }
 
         @Override
         public void run(CommandName name, String address, Step step)

@@ -225,11 +225,6 @@ public abstract class ScenarioContract {
 
     /** A planted bug: the target starts first, and its data is prepared afterwards. */
     private record StartsTooEarly(Platform real) implements Platform {
-        @Override
-        public void run(CommandName name, String address)
-                throws StepFailedException, InterruptedException {
-            real.run(name, address);
-        }
 
         @Override
         public void run(CommandName name, String address, Step step)

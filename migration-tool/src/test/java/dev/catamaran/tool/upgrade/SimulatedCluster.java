@@ -587,8 +587,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                         : machine(address).process == Software.NONE);
     }
 
-    @Override
-    public void run(CommandName name, String address) throws StepFailedException {
+    void run(CommandName name, String address) throws StepFailedException {
         String command = name.key() + " " + address;
         boolean stopsNothing =
                 name.key().startsWith("stop-")

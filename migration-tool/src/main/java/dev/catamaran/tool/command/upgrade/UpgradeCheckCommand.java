@@ -50,7 +50,9 @@ final class UpgradeCheckCommand implements Callable<Integer> {
             UpgradeCheck check =
                     new UpgradeCheck(
                             due.observer(),
-                            programs.isEmpty() ? due.platformForCheck() : (name, address) -> {});
+                            programs.isEmpty()
+                                    ? due.platformForCheck()
+                                    : (name, address, step) -> {});
             return session.printer()
                     .check(CheckResult.of(programs).and(check.run(options.accepted())));
         } catch (StepFailedException e) {

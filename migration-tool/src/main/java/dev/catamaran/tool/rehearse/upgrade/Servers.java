@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ record Servers(
     }
 
     @Override
-    public void run(CommandName name, String address)
+    public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
         try {
             switch (name) {

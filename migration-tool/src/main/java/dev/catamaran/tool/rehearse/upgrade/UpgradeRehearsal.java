@@ -17,6 +17,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ public final class UpgradeRehearsal {
                     oldSettings,
                     nextSettings);
             for (String node : nodes) {
-                servers.run(CommandName.START_NACOS1, node);
+                servers.run(CommandName.START_NACOS1, node, Step.of(Step.Kind.PREFLIGHT));
             }
             Observer observer = new Observer(servers.file(), cluster, Ticker.SYSTEM, log);
             awaitOldCluster(observer, servers, records.instanceCount());
@@ -107,7 +108,7 @@ public final class UpgradeRehearsal {
             return job.run(
                     journal,
                     Optional.empty(),
-                    job.admit(Optional.empty(), false, false),
+                    job.admission(Optional.empty(), false).upgrade(servers, Set.of()),
                     jobFolder -> servers,
                     new Driver.Options(
                             Optional.empty(),
@@ -115,7 +116,9 @@ public final class UpgradeRehearsal {
                             false,
                             preview -> true,
                             "rehearsal",
-                            Worker.here().host()));
+                            Worker.here().host(),
+                            Set.of(),
+                            step -> false));
         }
     }
 

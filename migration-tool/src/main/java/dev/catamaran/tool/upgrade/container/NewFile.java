@@ -27,14 +27,9 @@ public record NewFile(String text, List<String> nodes) {
      * Derives the file.
      *
      * @param earlier what the caller has found wrong already
+     * @param more further lines for the file's end
      * @throws StepFailedException with every reason why there is no file
      */
-    public static NewFile of(Source source, List<Finding> earlier)
-            throws StepFailedException, InterruptedException {
-        return of(source, earlier, "");
-    }
-
-    /** The same with further lines at its end. */
     public static NewFile of(Source source, List<Finding> earlier, String more)
             throws StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>(earlier);

@@ -13,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
@@ -57,12 +56,6 @@ final class Nacos2Archive {
                                                         : "")
                                 + (staged ? ". Nacos 3.x can follow it with --then" : "")));
         return Optional.empty();
-    }
-
-    static Optional<Finding> finding(Path archive) {
-        List<Finding> findings = new ArrayList<>();
-        release(archive, true, findings);
-        return findings.stream().findFirst();
     }
 
     /** Reads to the end, where the checksum shows a download that was cut off. */

@@ -109,16 +109,6 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         return String.join(",", new TreeSet<>(observer.file().addresses()));
     }
 
-    /**
-     * Decides from the cluster and the unfinished job where a run begins, without a check of the
-     * nodes.
-     */
-    public JobProgress admit(Optional<Job> unfinished, boolean rollback, boolean takeOver)
-            throws IOException, StepFailedException, InterruptedException {
-        Admission admission = admission(unfinished, takeOver);
-        return rollback ? admission.rollback() : admission.upgrade((name, address) -> {}, Set.of());
-    }
-
     /** What decides where a run begins. It changes no server. */
     public Admission admission(Optional<Job> unfinished, boolean takeOver)
             throws IOException, StepFailedException {

@@ -21,18 +21,10 @@ import java.util.stream.IntStream;
 /** Decides the steps of the rolling and the single way, in which Nacos replaces Nacos. */
 public final class SwapPlanner {
 
-    /** The key by which the operator accepts a target that was never run. */
-    public static final String UNTESTED_TARGET = UpgradePolicy.UNTESTED_TARGET;
-
     private SwapPlanner() {}
 
     private static boolean isBefore(MemberVersion one, MemberVersion other) {
         return one.compareTo(other) < 0;
-    }
-
-    /** Whether a server of this release has the 1.x store beside the 2.x store. */
-    public static boolean hasTwoStores(MemberVersion release) {
-        return NacosReleases.reportsDoubleWrite(release);
     }
 
     /**

@@ -40,16 +40,10 @@ public final class CommandTranslator implements Platform {
     }
 
     @Override
-    public void run(CommandName name, String address)
-            throws StepFailedException, InterruptedException {
-        run(name, address, Step.of(Step.Kind.PREFLIGHT));
-    }
-
-    @Override
     public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
         try {
-            translate(new Request(name, address, step.from(), step.to()), step.kind());
+            translate(new Request(name, address, step.from(), step.to()), step);
         } catch (IOException e) {
             throw failure(name, address, e);
         }
@@ -75,7 +69,7 @@ public final class CommandTranslator implements Platform {
                 "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));
     }
 
-    private void translate(Request request, Step.Kind step)
+    private void translate(Request request, Step step)
             throws IOException, StepFailedException, InterruptedException {
         boolean staged = context.file().hasMembers();
         switch (request.command()) {
@@ -94,7 +88,7 @@ public final class CommandTranslator implements Platform {
             }
             case STOP_NACOS1 -> control.stop(request, ServerRole.NACOS1);
             case STOP_CATAMARAN -> {
-                if (step == Step.Kind.NACOS2) {
+                if (step.kind() == Step.Kind.NACOS2) {
                     control.requireReplaceable(request, ServerRole.NACOS2);
                 }
                 control.stop(request, ServerRole.MEMBER);
@@ -136,7 +130,7 @@ public final class CommandTranslator implements Platform {
             case HAND_BACK -> control.finish(request);
             case BACKUP_HOME, BEFORE_NODE, AFTER_NODE ->
                     new ProcessRunner(context.file(), context.directory(), context.job())
-                            .run(request.command(), request.address());
+                            .run(request.command(), request.address(), step);
         }
     }
 

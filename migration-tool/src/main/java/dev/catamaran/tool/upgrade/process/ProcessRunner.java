@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
     }
 
     @Override
-    public void run(CommandName name, String address)
+    public void run(CommandName name, String address, Step step)
             throws StepFailedException, InterruptedException {
         new CommandProcess(directory, folder, file.times().command())
                 .run(name, address, file.arguments(name, address), CommandProcess.Input.NONE);

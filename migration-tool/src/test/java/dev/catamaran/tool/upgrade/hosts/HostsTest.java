@@ -325,7 +325,7 @@ script-refuses=1
                         new byte[] {31, -117, 8, 0, 0, 0, 0, 0, 0, 3});
 
         for (Path archive : List.of(zip, cutOff, folder.resolve("none"))) {
-            assertThat(Nacos2Archive.finding(archive)).isPresent();
+            assertThat(archiveFinding(archive)).isPresent();
         }
     }
 
@@ -352,7 +352,7 @@ script-refuses=1
                 .waitFor();
 
         String evidence =
-                Nacos2Archive.finding(folder.resolve("n.tar.gz")).map(Finding::evidence).orElse("");
+                archiveFinding(folder.resolve("n.tar.gz")).map(Finding::evidence).orElse("");
 
         assertThat(evidence).contains(fault).matches(text -> text.isEmpty() == fault.isEmpty());
     }
@@ -402,5 +402,11 @@ script-refuses=1
                         NodeSettings.judge(Map.of("a", settings(true, "")), true, true, Set.of())
                                 .findings())
                 .isEmpty();
+    }
+
+    private static Optional<Finding> archiveFinding(Path archive) {
+        List<Finding> findings = new ArrayList<>();
+        Nacos2Archive.release(archive, true, findings);
+        return findings.stream().findFirst();
     }
 }

@@ -18,12 +18,14 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,10 +50,18 @@ class UpgradeJobTest {
         return job().run(
                         journal,
                         unfinished,
-                        job().admit(unfinished, false, takeOver),
+                        job().admission(unfinished, takeOver)
+                                .upgrade((name, address, step) -> {}, Set.of()),
                         jobFolder -> runner,
                         new Driver.Options(
-                                Optional.of(until), false, takeOver, any -> true, "anna", "here"));
+                                Optional.of(until),
+                                false,
+                                takeOver,
+                                any -> true,
+                                "anna",
+                                "here",
+                                Set.of(),
+                                step -> false));
     }
 
     @Test
@@ -63,13 +73,13 @@ class UpgradeJobTest {
                             journal,
                             "compare",
                             true,
-                            (name, address) -> {
+                            (name, address, step) -> {
                                 assertThatThrownBy(() -> job().unfinished(journal))
                                         .hasMessageContaining("another driver has this cluster");
                                 if (name.key().equals("start-catamaran")) {
                                     throw new StepFailedException("<script>said the node");
                                 }
-                                commands.run(name, address);
+                                commands.run(name, address, step);
                             });
             assertThat(failed.job()).isNotEqualTo(abandoned.job());
             assertThat(journal.job(failed.job()).orElseThrow().state()).isEqualTo(JobState.FAILED);
@@ -98,12 +108,12 @@ class UpgradeJobTest {
         Path released = Path.of(getClass().getResource("job-6cde4387").toURI());
         UpgradeFile file = UpgradeFileReader.read(released.resolve("upgrade.yaml"));
         String node = "10.0.0.2:8848";
-        commands.run(CommandName.SCHEMA, node);
-        commands.run(CommandName.START_COMPANION, "10.0.0.1:8858");
+        commands.run(CommandName.SCHEMA, node, Step.of(Step.Kind.PREFLIGHT));
+        commands.run(CommandName.START_COMPANION, "10.0.0.1:8858", Step.of(Step.Kind.PREFLIGHT));
         for (int i = 0; i < 3; i++) {
             observer.ticker().pause(Duration.ofSeconds(30));
         }
-        commands.run(CommandName.STOP_NACOS1, node);
+        commands.run(CommandName.STOP_NACOS1, node, Step.of(Step.Kind.PREFLIGHT));
         UpgradeJob job =
                 new UpgradeJob(
                         new Observer(file, observer.cluster(), observer.ticker(), line -> {}),
@@ -132,10 +142,18 @@ class UpgradeJobTest {
                     job.run(
                             journal,
                             unfinished,
-                            job.admit(unfinished, false, false),
+                            job.admission(unfinished, false)
+                                    .upgrade((name, address, step) -> {}, Set.of()),
                             jobFolder -> commands,
                             new Driver.Options(
-                                    Optional.empty(), false, false, any -> true, "anna", "here"));
+                                    Optional.empty(),
+                                    false,
+                                    false,
+                                    any -> true,
+                                    "anna",
+                                    "here",
+                                    Set.of(),
+                                    step -> false));
 
             assertThat(ending.job()).isEqualTo(id);
             assertThat(ending.result().outcome())
@@ -152,7 +170,7 @@ class UpgradeJobTest {
             String id =
                     journal.create(
                             "upgrade", "anna", "here", new TreeMap<>(Map.of("layout", "in-place")));
-            assertThatThrownBy(() -> job().admit(journal.job(id), false, false))
+            assertThatThrownBy(() -> job().admission(journal.job(id), false))
                     .hasMessageContaining("layout: in-place");
         }
     }

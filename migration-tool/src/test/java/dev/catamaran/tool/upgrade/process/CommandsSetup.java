@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Example;
+import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,11 +95,11 @@ record CommandsSetup(ScenarioRun run) implements Setup {
         ProcessRunner real = new ProcessRunner(context.file(), context.directory(), context.job());
         return new Platform() {
             @Override
-            public void run(CommandName name, String address)
+            public void run(CommandName name, String address, Step step)
                     throws StepFailedException, InterruptedException {
                 try {
                     Optional<StepFailedException> failure =
-                            run.faults().call("ssh", () -> attempt(real, name, address));
+                            run.faults().call("ssh", () -> attempt(real, name, address, step));
                     if (failure.isPresent()) {
                         throw failure.get();
                     }
@@ -115,14 +116,14 @@ record CommandsSetup(ScenarioRun run) implements Setup {
     }
 
     private Optional<StepFailedException> attempt(
-            ProcessRunner real, CommandName name, String address)
+            ProcessRunner real, CommandName name, String address, Step step)
             throws IOException, InterruptedException {
         Path diskFull = run.folder().resolve("disk-full");
         if (name.key().matches("(backup|prepare|pack|unpack)-.*") && run.faults().writeFails()) {
             Files.createFile(diskFull);
         }
         try {
-            real.run(name, address);
+            real.run(name, address, step);
             if (Files.exists(run.folder().resolve("schema-applied"))) {
                 run.processes().schemaApplied();
             }

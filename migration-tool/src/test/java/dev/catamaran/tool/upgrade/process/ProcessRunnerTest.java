@@ -8,6 +8,7 @@ import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class ProcessRunnerTest {
     }
 
     private void run(CommandName name, String... arguments) throws Exception {
-        runner(name, LONG, arguments).run(name, NODE);
+        runner(name, LONG, arguments).run(name, NODE, Step.of(Step.Kind.PREFLIGHT));
     }
 
     @Test
@@ -74,7 +75,7 @@ class ProcessRunnerTest {
                         "-c",
                         "echo waiting; sleep 600 & echo $! >child; wait");
 
-        assertThatThrownBy(() -> runner.run(CommandName.SCHEMA, NODE))
+        assertThatThrownBy(() -> runner.run(CommandName.SCHEMA, NODE, Step.of(Step.Kind.SCHEMA)))
                 .hasMessageContainingAll("did not end within 2 s", "| waiting");
         long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
         // a zombie that nobody has collected yet has no command
