@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -86,9 +87,7 @@ public final class Admission {
                         ? Planner.upgrade(cluster, observer.file())
                         : SwapPlanner.upgrade(
                                 cluster, way, result, way == Way.ROLLING && writesTwice());
-        new RunPlan(observer.file(), steps)
-                .lines(cluster, result.releases().stream().reduce("", (earlier, last) -> last))
-                .forEach(observer.log());
+        new RunPlan(observer.file(), steps).lines(cluster, result.target()).forEach(observer.log());
         String exposures =
                 result.notes().stream()
                         .filter(note -> note.contains(SecurityNotes.PREFIX))
@@ -138,13 +137,12 @@ public final class Admission {
     public JobProgress restart(Platform platform) throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
         if (resumed().isPresent()) {
-            return resumed()
-                    .filter(JobProgress::restarts)
-                    .orElseThrow(
-                            () ->
-                                    new StepFailedException(
-                                            "an upgrade of this cluster has not ended. Finish it or"
-                                                    + " roll it back first"));
+            if (!resumed().get().restarts()) {
+                throw new StepFailedException(
+                        "an upgrade of this cluster has not ended. Finish it or"
+                                + " roll it back first");
+            }
+            return resumed().get();
         }
         if (observer.file().way() == Way.SINGLE) {
             throw new StepFailedException(
@@ -183,14 +181,9 @@ public final class Admission {
     }
 
     private boolean writesTwice() throws StepFailedException, InterruptedException {
-        List<Stores> stores = new ArrayList<>();
-        observer.await(
-                "the state of the double write",
-                () -> {
-                    stores.addAll(new DoubleWrite(observer).stores().values());
-                    return List.of();
-                });
-        return !stores.stream().allMatch(Stores::isClosed);
+        Map<String, Stores> stores =
+                observer.retry("the state of the double write", new DoubleWrite(observer)::stores);
+        return !stores.values().stream().allMatch(Stores::isClosed);
     }
 
     /**
@@ -217,9 +210,7 @@ public final class Admission {
             throw new StepFailedException("every node runs Nacos 1.x already");
         }
         List<Step> steps = Planner.rollback(cluster, observer.file());
-        JobProgress back =
-                resumed.map(progress -> progress.turnedBack(steps))
-                        .orElseGet(() -> JobProgress.of(true, steps, paused()));
+        JobProgress back = turnedBack(steps);
         // a node that was left half replaced goes back first, while the others keep their majority
         Optional<String> down = replacing.filter(node -> cluster.node(node).member().isEmpty());
         return down.filter(node -> !cluster.node(node).runs(Software.NACOS_1))
@@ -272,10 +263,7 @@ public final class Admission {
             // majority
             first = replacing.filter(node -> !cluster.node(node).runsBefore(steps.get(0).to()));
         }
-        JobProgress back =
-                resumed()
-                        .map(progress -> progress.turnedBack(steps))
-                        .orElseGet(() -> JobProgress.of(true, steps, paused()));
+
         // a single server that the job has not yet reopened lacks the operators' edits, so the
         // baseline from before its start stays
         Optional<String> baseline =
@@ -289,11 +277,18 @@ public final class Admission {
                                                         .get(0)
                                                         .runsAtLeast(progress.target()))
                         .flatMap(progress -> progress.mark(Gate.BASELINE));
+        JobProgress back = turnedBack(steps);
         return back.withMarks(
                 marks -> {
                     first.ifPresent(node -> marks.put(JobProgress.NODE, node));
                     baseline.ifPresent(taken -> marks.put(Gate.BASELINE, taken));
                 });
+    }
+
+    private JobProgress turnedBack(List<Step> steps) {
+        return resumed()
+                .map(progress -> progress.turnedBack(steps))
+                .orElseGet(() -> JobProgress.of(true, steps, paused()));
     }
 
     private Optional<JobProgress> resumed() {

@@ -46,7 +46,7 @@ final class AgreementCheck implements Observer.Check {
         Set<ServiceKey> differing = agreement.services();
         if (differing.isEmpty() || observer.ticker().nowMs() > validUntilMs) {
             reading.clear();
-            reading = observer.inventories(nodes);
+            reading = observer.cluster().inventories(nodes);
             validUntilMs = observer.ticker().nowMs() + FULL_READING_VALID_MS;
         } else {
             observer.cluster()

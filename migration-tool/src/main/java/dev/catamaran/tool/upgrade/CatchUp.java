@@ -1,7 +1,9 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Baseline;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Waits until a started Nacos server would answer clients as its peers do. It calls itself ready
@@ -43,10 +46,9 @@ record CatchUp(Observer observer, Gate gate, String node) {
                     ? client().storedConfigs(peer()).keySet()
                     : Set.of();
         } catch (IOException e) {
-            observer.log()
-                    .accept(
-                            "  warning: the configs cannot be listed, so %s may serve deleted ones for its first minute: %s"
-                                    .formatted(node, e.getMessage()));
+            observer.warn(
+                    "the configs cannot be listed, so %s may serve deleted ones for its first minute: %s"
+                            .formatted(node, e.getMessage()));
             return Set.of();
         }
     }
@@ -84,22 +86,15 @@ record CatchUp(Observer observer, Gate gate, String node) {
     static void refreshLists(Observer observer, String node) {
         try {
             if (observer.cluster().node(node).runsNacos2OrLater()) {
+                Stream<InstanceRecord> all = observer.cluster().inventory(node).instances();
                 observer.cluster()
                         .restarts()
-                        .rebuildLists(
-                                node,
-                                observer.cluster()
-                                        .inventory(node)
-                                        .instances()
-                                        .map(InstanceRecord::service)
-                                        .distinct()
-                                        .toList());
+                        .rebuildLists(node, all.map(InstanceRecord::service).distinct().toList());
             }
         } catch (IOException e) {
-            observer.log()
-                    .accept(
-                            "  warning: the lists of %s may lack operators' edits: %s"
-                                    .formatted(node, e.getMessage()));
+            observer.warn(
+                    "the lists of %s may lack operators' edits: %s"
+                            .formatted(node, e.getMessage()));
         }
     }
 
@@ -113,16 +108,13 @@ record CatchUp(Observer observer, Gate gate, String node) {
             return;
         }
         try {
-            client().rebuildLists(
-                            node,
-                            Agreement.differences(
-                                            expected.records(),
-                                            observer.cluster().inventory(node).records(),
-                                            false)
-                                    .stream()
-                                    .map(Difference::service)
-                                    .distinct()
-                                    .toList());
+            RegistryTable shown = observer.cluster().inventory(node).records();
+            List<ServiceKey> differing =
+                    Agreement.differences(expected.records(), shown, false).stream()
+                            .map(Difference::service)
+                            .distinct()
+                            .toList();
+            client().rebuildLists(node, differing);
         } catch (IOException e) {
             // the comparison names whatever still differs
         }
@@ -152,10 +144,9 @@ record CatchUp(Observer observer, Gate gate, String node) {
                                     .toList();
                         });
         if (!problems.isEmpty()) {
-            observer.log()
-                    .accept(
-                            "  warning: the configs of %s were not seen to be current: %s"
-                                    .formatted(node, problems.get(0)));
+            observer.warn(
+                    "the configs of %s were not seen to be current: %s"
+                            .formatted(node, problems.get(0)));
         }
     }
 }

@@ -65,8 +65,7 @@ final class ClientFence {
     }
 
     private void warn(String node, String why) {
-        observer.log()
-                .accept("  warning: clients cannot be kept away from %s: %s".formatted(node, why));
+        observer.warn("clients cannot be kept away from %s: %s".formatted(node, why));
     }
 
     /**

@@ -116,11 +116,10 @@ final class ConnectionDrain {
         guardEdits(servers);
         heldSinceMs = observer.ticker().nowMs();
         if (!hold.begin(servers)) {
-            observer.log()
-                    .accept(
-                            "  warning: pushes are not held, because a node cannot run the timer"
-                                + " that would resume them. Consumers may miss instances for some"
-                                + " seconds");
+            observer.warn(
+                    "pushes are not held, because a node cannot run the timer"
+                            + " that would resume them. Consumers may miss instances for some"
+                            + " seconds");
         } else {
             watcher.expectHeldPushes(true);
             observer.log()
@@ -268,16 +267,7 @@ final class ConnectionDrain {
      * that from consumers or keeps the edits. A replica that is sent after the registrations lasts.
      */
     private void renewReplicas() throws StepFailedException, InterruptedException {
-        List<String> servers =
-                observer.state()
-                        .where(
-                                node ->
-                                        node.runsNacos2OrLater()
-                                                && node.release()
-                                                        .filter(
-                                                                NacosReleases
-                                                                        ::keepsFirstClientRevision)
-                                                        .isPresent());
+        List<String> servers = observer.state().where(ConnectionDrain::expiresReplicas);
         Map<String, Set<String>> dropped = new TreeMap<>();
         Set<String> done = new HashSet<>();
         observer.poll(
@@ -305,7 +295,12 @@ final class ConnectionDrain {
                             }
                             return problems;
                         })
-                .forEach(problem -> observer.log().accept("  warning: " + problem));
+                .forEach(problem -> observer.warn(problem));
+    }
+
+    private static boolean expiresReplicas(NodeState node) {
+        return node.runsNacos2OrLater()
+                && node.release().filter(NacosReleases::keepsFirstClientRevision).isPresent();
     }
 
     private Set<String> newConnectionsBesides(String server)

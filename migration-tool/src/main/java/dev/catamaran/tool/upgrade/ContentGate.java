@@ -173,12 +173,10 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                 && Set.of(Step.Kind.LAST_ROLL, Step.Kind.REPLACE, Step.Kind.RETURN)
                         .contains(step.kind())
                 && !client().hasStaleCopy(node, config)) {
-            observer.log()
-                    .accept(
-                            "  warning: "
-                                    + key
-                                    + " has changed, and no server of the other release is left to"
-                                    + " confirm a publish");
+            observer.warn(
+                    key
+                            + " has changed, and no server of the other release is left to"
+                            + " confirm a publish");
             return true;
         }
         return false;

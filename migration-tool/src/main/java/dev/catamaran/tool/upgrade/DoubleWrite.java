@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -67,22 +68,18 @@ record DoubleWrite(Observer observer) {
             RecordChanges.ofInstances(unused, served)
                     .removals()
                     .forEach(key -> only.add(key.toString()));
-            unused.entries().values().stream()
-                    .map(ServiceEntry::service)
-                    .filter(DoubleWrite::hasSettings)
-                    .filter(
-                            service ->
-                                    served.entry(service.key())
-                                            .filter(entry -> !hasSettings(entry.service()))
-                                            .isPresent())
-                    .forEach(
-                            service ->
-                                    only.add(
-                                            "%s with protectThreshold %s and metadata keys %s"
-                                                    .formatted(
-                                                            service.key(),
-                                                            service.protectThreshold(),
-                                                            service.metadata().keySet())));
+            for (ServiceEntry entry : unused.entries().values()) {
+                ServiceRecord service = entry.service();
+                Optional<ServiceEntry> now = served.entry(service.key());
+                if (hasSettings(service) && now.isPresent() && !hasSettings(now.get().service())) {
+                    only.add(
+                            "%s with protectThreshold %s and metadata keys %s"
+                                    .formatted(
+                                            service.key(),
+                                            service.protectThreshold(),
+                                            service.metadata().keySet()));
+                }
+            }
             last.add(0, Set.copyOf(only));
             if (last.size() > 1) {
                 only.retainAll(last.get(1));

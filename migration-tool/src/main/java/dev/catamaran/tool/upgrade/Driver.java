@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Takes the steps of a job one after the other, each followed by its gate. */
 public final class Driver {
@@ -228,9 +229,7 @@ public final class Driver {
                     && !options.confirms().test(step)) {
                 return Outcome.UNCONFIRMED;
             }
-            if (job.mark(BEGAN).isEmpty()) {
-                job.setMark(BEGAN, Long.toString(observer.ticker().nowMs()));
-            }
+            job.markTime(BEGAN);
             restartEndedCompanion(step);
             if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
                 job.clearMark(BEGAN);
@@ -311,7 +310,7 @@ public final class Driver {
                 job.onceAtEveryNode(CommandName.PROVE_NACOS2);
             }
             case CATAMARAN, NACOS2, NACOS1 ->
-                    Replacement.of(observer, job, gate, watcher, sequence, step).run();
+                    new Replacement(observer, job, gate, watcher, sequence, step).run();
             case MIRRORING -> {
                 begin(step);
                 job.setMark(JobProgress.ORDERED, "yes");
@@ -344,7 +343,6 @@ public final class Driver {
                 begin(step);
                 new DoubleWrite(observer)
                         .close(job, options.accepted().contains(DoubleWrite.STORES_DIFFER));
-                return gate.pass(step, allowedMissing);
             }
             case REBALANCE -> {
                 begin(step);
@@ -432,12 +430,7 @@ public final class Driver {
     /** Passes the gate every minute, each time against the instances of the minute before. */
     private void soak(Step step) throws IOException, StepFailedException, InterruptedException {
         begin(step);
-        if (job.mark(SOAKING_SINCE).isEmpty()) {
-            job.setMark(SOAKING_SINCE, Long.toString(observer.ticker().nowMs()));
-        }
-        long end =
-                Long.parseLong(job.mark(SOAKING_SINCE).orElseThrow())
-                        + file.times().soak().toMillis();
+        long end = job.markTime(SOAKING_SINCE) + file.times().soak().toMillis();
         for (long left = end - observer.ticker().nowMs();
                 left > 0;
                 left = end - observer.ticker().nowMs()) {
@@ -476,23 +469,18 @@ public final class Driver {
         Inventory now = observer.inventory(file.addresses().get(0));
         List<Difference> changes =
                 Agreement.differences(before, now.records(), now.hidesEmptyClusters());
-        StringBuilder text = new StringBuilder("since the backup, ");
-        text.append(
-                "%d records were added, %d changed and %d removed"
-                        .formatted(
-                                count(changes, Difference.Kind.ADDED),
-                                count(changes, Difference.Kind.CHANGED),
-                                count(changes, Difference.Kind.REMOVED)));
-        changes.stream()
-                .filter(change -> change.kind() != Difference.Kind.ADDED)
-                .limit(DIFFERENCES_NAMED)
-                .forEach(
-                        change ->
-                                text.append("\n    ")
-                                        .append(
-                                                Agreement.describe(
-                                                        change, "the backup", "the cluster")));
-        return text.toString();
+        String named =
+                changes.stream()
+                        .filter(change -> change.kind() != Difference.Kind.ADDED)
+                        .limit(DIFFERENCES_NAMED)
+                        .map(one -> "\n    " + Agreement.describe(one, "the backup", "the cluster"))
+                        .collect(Collectors.joining());
+        return "since the backup, %d records were added, %d changed and %d removed%s"
+                .formatted(
+                        count(changes, Difference.Kind.ADDED),
+                        count(changes, Difference.Kind.CHANGED),
+                        count(changes, Difference.Kind.REMOVED),
+                        named);
     }
 
     private static long count(List<Difference> changes, Difference.Kind kind) {

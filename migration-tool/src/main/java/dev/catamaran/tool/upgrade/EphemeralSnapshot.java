@@ -50,7 +50,7 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
             return new EphemeralSnapshot(
                     healthy.stream().filter(one -> byHttp.contains(clientId(one))).toList());
         } catch (IOException e) {
-            observer.log().accept("  warning: " + CONSEQUENCE + ": " + e.getMessage());
+            observer.warn(CONSEQUENCE + ": " + e.getMessage());
             return NONE;
         }
     }

@@ -26,7 +26,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
     /** Pauses running Nacos 1.x servers, each in its memory alone. */
     void begin(List<String> servers) throws StepFailedException, InterruptedException {
         for (String server : servers) {
-            observer.await(
+            observer.perform(
                     server + " to pause its expiry checks",
                     () -> {
                         if (observer.cluster().checksAreOn(server)) {
@@ -34,7 +34,6 @@ record ExpiryPause(Observer observer, RunningJob job) {
                             observer.cluster().setChecks(server, false);
                             observer.log().accept("  paused the expiry checks of " + server);
                         }
-                        return List.of();
                     });
         }
     }

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,20 +85,19 @@ record Gate(
     /** Tells the members where config calls go while the last Nacos 1.x server is replaced. */
     void routeConfigWrites(boolean toCompanion) throws StepFailedException, InterruptedException {
         if (observer.file().companion().isPresent()) {
-            observer.await(
+            observer.perform(
                     "the members to change their config upstream",
                     () -> {
                         for (String member : observer.state().running(Software.CATAMARAN)) {
                             observer.cluster().routeConfigWrites(member, toCompanion);
                         }
-                        return List.of();
                     });
         }
     }
 
     /** Records how the cluster treats its clients, for every later gate. */
     void takeFingerprint() throws StepFailedException, InterruptedException {
-        observer.await(
+        observer.perform(
                 "every node's fingerprint",
                 () -> {
                     List<Fingerprint> nodes = new ArrayList<>();
@@ -105,7 +105,6 @@ record Gate(
                         nodes.add(fingerprint(address));
                     }
                     job.store().saveFingerprint(Fingerprint.sharedBy(nodes));
-                    return List.of();
                 });
     }
 
@@ -177,20 +176,11 @@ record Gate(
         Optional<Passed> recent =
                 passed.getAndSet(Optional.empty())
                         .filter(one -> observer.ticker().nowMs() - one.atMs() <= REUSE_MS);
-        if (recent.isPresent()) {
-            keep(recent.get().baseline());
-            return;
-        }
-        List<Baseline> read = new ArrayList<>();
-        observer.await(
-                "every node's instances",
-                () -> {
-                    read.add(
-                            Baseline.of(
-                                    observer.inventories(observer.file().addresses()).values()));
-                    return List.of();
-                });
-        keep(read.get(0));
+        keep(
+                recent.isPresent()
+                        ? recent.get().baseline()
+                        : Baseline.of(
+                                observer.retry("every node's instances", observer::inventories)));
     }
 
     /** The same for a rollback, which must not wait for a node: without any, the last one stays. */
@@ -206,6 +196,14 @@ record Gate(
             }
             keep(read.isEmpty() ? job.store().baseline() : Baseline.of(read));
         }
+    }
+
+    private void notePassed(Collection<Inventory> reading) {
+        passed.set(Optional.of(new Passed(Baseline.of(reading), observer.ticker().nowMs())));
+    }
+
+    ContentGate content(Step step) {
+        return new ContentGate(observer, job, step, accepted.contains(Content.CHANGED));
     }
 
     private void keep(Baseline baseline) throws IOException {
@@ -226,8 +224,7 @@ record Gate(
         if (isLast || step.endangersContent()) {
             requireFingerprint(observer.ticker().nowMs());
         }
-        String content =
-                new ContentGate(observer, job, step, accepted.contains(Content.CHANGED)).pass();
+        String content = content(step).pass();
         if (!isLast) {
             return "every node is ready" + content;
         }
@@ -236,11 +233,7 @@ record Gate(
                 observer.agreement(
                         Baseline.EMPTY,
                         reading -> {
-                            passed.set(
-                                    Optional.of(
-                                            new Passed(
-                                                    Baseline.of(reading.values()),
-                                                    observer.ticker().nowMs())));
+                            notePassed(reading.values());
                             return List.of();
                         }));
         return "every node is ready and holds the same records" + content;
@@ -270,10 +263,10 @@ record Gate(
                     ? failed
                     : new StepFailedException.UndoWouldNotHelp(String.valueOf(failed.getMessage()));
         }
-        passed.set(Optional.of(new Passed(Baseline.of(last), observer.ticker().nowMs())));
+        notePassed(last);
         return summary(before, before.missingFrom(last))
                 + (step.endangersEdits() ? requireEdits(before.edits(), last) : "")
-                + new ContentGate(observer, job, step, accepted.contains(Content.CHANGED)).pass();
+                + content(step).pass();
     }
 
     /**
@@ -328,11 +321,7 @@ record Gate(
      */
     String describeLostEdits() {
         try {
-            List<String> lost =
-                    job.store()
-                            .baseline()
-                            .edits()
-                            .lostIn(observer.inventories(observer.file().addresses()).values());
+            List<String> lost = job.store().baseline().edits().lostIn(observer.inventories());
             return lost.isEmpty()
                     ? ""
                     : "\n"

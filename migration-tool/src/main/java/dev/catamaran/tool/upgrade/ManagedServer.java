@@ -17,36 +17,21 @@ record ManagedServer(
         CommandName stop,
         boolean isNacos3) {
 
-    ManagedServer(String title, Predicate<NodeState> runs, CommandName start, CommandName stop) {
-        this(title, runs, start, stop, false);
-    }
-
     /** One of the three servers of the staged way. */
     static ManagedServer of(Software software) {
-        Predicate<NodeState> runs = node -> node.runs(software);
+
         return switch (software) {
-            case NACOS_1 ->
-                    new ManagedServer(
-                            software.title(),
-                            runs,
-                            CommandName.START_NACOS1,
-                            CommandName.STOP_NACOS1);
-            case CATAMARAN ->
-                    new ManagedServer(
-                            software.title(),
-                            runs,
-                            CommandName.START_CATAMARAN,
-                            CommandName.STOP_CATAMARAN);
-            case NACOS_2 ->
-                    new ManagedServer(
-                            software.title(),
-                            runs,
-                            CommandName.START_NACOS2,
-                            CommandName.STOP_NACOS2);
+            case NACOS_1 -> of(software, CommandName.START_NACOS1, CommandName.STOP_NACOS1);
+            case CATAMARAN -> of(software, CommandName.START_CATAMARAN, CommandName.STOP_CATAMARAN);
+            case NACOS_2 -> of(software, CommandName.START_NACOS2, CommandName.STOP_NACOS2);
             default ->
                     throw new IllegalArgumentException(
                             software + " is no server of the staged way");
         };
+    }
+
+    private static ManagedServer of(Software software, CommandName start, CommandName stop) {
+        return new ManagedServer(software.title(), node -> node.runs(software), start, stop, false);
     }
 
     boolean isMember() {

@@ -7,9 +7,9 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -63,6 +63,11 @@ public record Observer(
         }
     }
 
+    /** Logs a problem that does not stop the step. */
+    void warn(String problem) {
+        log.accept("  warning: " + problem);
+    }
+
     public ClusterState state() {
         return new ClusterState(file.addresses().stream().map(cluster::node).toList());
     }
@@ -100,7 +105,7 @@ public record Observer(
             throws StepFailedException, InterruptedException {
         List<String> problems = poll(what, limit, check);
         if (!problems.isEmpty()) {
-            log.accept("  warning: " + consequence + ": " + problems.get(0));
+            warn(consequence + ": " + problems.get(0));
         }
         return problems.isEmpty();
     }
@@ -145,12 +150,17 @@ public record Observer(
 
     /** Waits until a node can be read, and returns what it shows. */
     Inventory inventory(String address) throws StepFailedException, InterruptedException {
-        return retry(
-                "the records of " + address, file.times().gate(), () -> cluster.inventory(address));
+        return inventory(address, file.times().gate());
     }
 
-    SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
-        return cluster.inventories(addresses);
+    Inventory inventory(String address, Duration limit)
+            throws StepFailedException, InterruptedException {
+        return retry("the records of " + address, limit, () -> cluster.inventory(address));
+    }
+
+    /** What every node shows. */
+    Collection<Inventory> inventories() throws IOException {
+        return cluster.inventories(file.addresses()).values();
     }
 
     /**
@@ -175,7 +185,27 @@ public record Observer(
         T get() throws IOException, InterruptedException;
     }
 
-    /** Repeats a call until it succeeds, and returns its result. */
+    /** Calls that have no result. */
+    interface Action {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Repeats an action until it succeeds, for as long as a gate may take. */
+    void perform(String what, Action action) throws StepFailedException, InterruptedException {
+        await(
+                what,
+                () -> {
+                    action.run();
+                    return List.of();
+                });
+    }
+
+    /** The same for a call, whose result it returns. */
+    <T> T retry(String what, Call<T> call) throws StepFailedException, InterruptedException {
+        return retry(what, file.times().gate(), call);
+    }
+
+    /** The same with another time limit. */
     <T> T retry(String what, Duration limit, Call<T> call)
             throws StepFailedException, InterruptedException {
         List<T> result = new ArrayList<>();

@@ -25,35 +25,28 @@ record Replacement(
         Gate gate,
         Watcher watcher,
         RestartSequence sequence,
-        Step step,
-        Software from,
-        Software to) {
+        Step step) {
 
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(20);
 
-    static Replacement of(
-            Observer observer,
-            RunningJob job,
-            Gate gate,
-            Watcher watcher,
-            RestartSequence sequence,
-            Step step) {
-        Software to =
-                switch (step.kind()) {
-                    case CATAMARAN -> Software.CATAMARAN;
-                    case NACOS2 -> Software.NACOS_2;
-                    case NACOS1 -> Software.NACOS_1;
-                    default -> throw new IllegalArgumentException(step + " is no replacement");
-                };
-        Software from = to == Software.CATAMARAN ? Software.NACOS_1 : Software.CATAMARAN;
-        return new Replacement(observer, job, gate, watcher, sequence, step, from, to);
+    private Software to() {
+        return switch (step.kind()) {
+            case CATAMARAN -> Software.CATAMARAN;
+            case NACOS2 -> Software.NACOS_2;
+            case NACOS1 -> Software.NACOS_1;
+            default -> throw new IllegalArgumentException(step + " is no replacement");
+        };
+    }
+
+    private Software from() {
+        return to() == Software.CATAMARAN ? Software.NACOS_1 : Software.CATAMARAN;
     }
 
     void run() throws IOException, StepFailedException, InterruptedException {
         if (job.mark(JobProgress.NODE).isEmpty()) {
             Optional<String> next =
                     observer.awaitState("every node to be ready", this::obstacles)
-                            .nextToReplace(from);
+                            .nextToReplace(from());
             gate.takeBaseline();
             if (next.isEmpty()) {
                 return;
@@ -62,7 +55,7 @@ record Replacement(
         }
         String node = job.mark(JobProgress.NODE).orElseThrow();
         boolean lastNacos1 =
-                from == Software.NACOS_1
+                from() == Software.NACOS_1
                         && observer.state().runningBesides(Software.NACOS_1, node).isEmpty();
         Duration gap = lastNacos1 ? job.writeGap() : Duration.ZERO;
         watcher.expect(new Expectation(Optional.of(node), gap));
@@ -72,14 +65,14 @@ record Replacement(
         ClusterState cluster =
                 observer.awaitState(
                         "every node to be ready",
-                        now -> now.node(node).runs(from) ? obstacles(now) : List.of());
+                        now -> now.node(node).runs(from()) ? obstacles(now) : List.of());
         // a snapshot needs a write, which a cluster without a majority would refuse for good
-        if (to == Software.CATAMARAN
-                && !cluster.node(node).runs(to)
+        if (to() == Software.CATAMARAN
+                && !cluster.node(node).runs(to())
                 && cluster.unreadyBesides(node).isEmpty()) {
             shortenRaftLogs(cluster, node);
         }
-        if (cluster.node(node).runs(from)) {
+        if (cluster.node(node).runs(from())) {
             job.forgetCommands(node);
             job.clearMark(JobProgress.ANSWERED);
             for (CommandName early : step.beforeStop()) {
@@ -97,24 +90,24 @@ record Replacement(
             // the new server has ended since an earlier run started it
             job.forget(List.of(step.start()), node);
         }
-        if (to == Software.NACOS_2) {
+        if (to() == Software.NACOS_2) {
             pause.beginForCluster();
         } else {
             pause.begin(cluster.runningBesides(Software.NACOS_1, node));
         }
-        if (!cluster.node(node).runs(to)) {
+        if (!cluster.node(node).runs(to())) {
             swap(node);
         }
         job.setMark(JobProgress.ANSWERED, "yes");
         watcher.follow(step.start(), node);
-        if (to == Software.CATAMARAN && waitsForSnapshot(node)) {
+        if (to() == Software.CATAMARAN && waitsForSnapshot(node)) {
             restartAfterSnapshots(node);
         }
-        if (to == Software.CATAMARAN) {
+        if (to() == Software.CATAMARAN) {
             gate.awaitReady(step);
             observer.file().companion().ifPresent(companion -> reloadConfigs(companion.address()));
         }
-        sequence.admit(ManagedServer.of(to), node, step);
+        sequence.admit(ManagedServer.of(to()), node, step);
         pause.endAndWatch();
     }
 
@@ -126,19 +119,18 @@ record Replacement(
         try {
             observer.cluster().swaps().reloadConfigs(companion);
         } catch (IOException e) {
-            observer.log()
-                    .accept(
-                            "  warning: the companion did not reload its configs, and may serve old ones: %s. Restart it before the last Nacos 1.x server stops"
-                                    .formatted(e.getMessage()));
+            observer.warn(
+                    "the companion did not reload its configs, and may serve old ones: %s. Restart it before the last Nacos 1.x server stops"
+                            .formatted(e.getMessage()));
         }
     }
 
     private void swap(String node) throws IOException, StepFailedException, InterruptedException {
-        sequence.stop(ManagedServer.of(from), node);
+        sequence.stop(ManagedServer.of(from()), node);
         for (CommandName between : step.whileStopped()) {
             job.once(between, node);
         }
-        sequence.start(ManagedServer.of(to), node);
+        sequence.start(ManagedServer.of(to()), node);
     }
 
     /** Waits until the member is ready, or has waited too long for a snapshot to be under way. */
@@ -182,7 +174,7 @@ record Replacement(
     private void takeSnapshots(String who, Supplier<Optional<String>> lookup)
             throws StepFailedException, InterruptedException {
         for (int i = 0; i < 2; i++) {
-            observer.await(
+            observer.perform(
                     who + " to take a snapshot",
                     () -> {
                         String server =
@@ -196,7 +188,6 @@ record Replacement(
                                         Canary.ofGate(observer.file()).get(0),
                                         "snapshot-" + observer.ticker().nowMs());
                         observer.cluster().requestSnapshot(server);
-                        return List.of();
                     });
         }
     }
@@ -206,27 +197,27 @@ record Replacement(
         observer.log()
                 .accept("  the member has no records; asking the Nacos leader for a snapshot");
         watcher.unfollow();
-        job.stop(ManagedServer.of(to), node);
+        job.stop(ManagedServer.of(to()), node);
         takeSnapshots("the Nacos leader", () -> observer.state().nacosLeader());
         // moves the log that the member has received aside
         job.once(CommandName.PREPARE_NACOS1, node);
         job.forget(
                 List.of(CommandName.STOP_CATAMARAN, CommandName.PREPARE_NACOS1, step.start()),
                 node);
-        sequence.start(ManagedServer.of(to), node);
+        sequence.start(ManagedServer.of(to()), node);
     }
 
     /** Why no server may be stopped now. */
     private List<String> obstacles(ClusterState cluster) {
-        if (to == Software.NACOS_1) {
+        if (to() == Software.NACOS_1) {
             return rollbackObstacles(cluster);
         }
         List<String> obstacles = new ArrayList<>(gate.unready(step, cluster));
-        if (to == Software.NACOS_2) {
+        if (to() == Software.NACOS_2) {
             obstacles.addAll(cluster.membersNotIn(Set.of(Phase.FINALIZED)));
         } else {
             cluster.hold().ifPresent(obstacles::add);
-            if (obstacles.isEmpty() && cluster.running(from).size() == 1) {
+            if (obstacles.isEmpty() && cluster.running(from()).size() == 1) {
                 obstacles.addAll(membersWithoutCompanion(cluster));
             }
         }
@@ -237,7 +228,8 @@ record Replacement(
      * The member that goes back may be the very reason for the rollback, so it need not be well.
      */
     private List<String> rollbackObstacles(ClusterState cluster) {
-        Optional<String> leaving = job.mark(JobProgress.NODE).or(() -> cluster.nextToReplace(from));
+        Optional<String> leaving =
+                job.mark(JobProgress.NODE).or(() -> cluster.nextToReplace(from()));
         return leaving.map(cluster::unreadyBesides).orElse(List.of());
     }
 

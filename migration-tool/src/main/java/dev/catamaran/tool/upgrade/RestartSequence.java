@@ -133,7 +133,7 @@ final class RestartSequence {
             drain.finish();
         } catch (StepFailedException.UndoWouldNotHelp failed) {
             // ending the run here would leave the node without a server, and the gate checks again
-            observer.log().accept("  warning: " + failed.getMessage());
+            observer.warn(String.valueOf(failed.getMessage()));
         }
     }
 
@@ -146,10 +146,7 @@ final class RestartSequence {
             try {
                 observer.cluster().restarts().probeStoppedPeer(peer, node);
             } catch (IOException e) {
-                observer.log()
-                        .accept(
-                                "  warning: %s may notice the stop late: %s"
-                                        .formatted(peer, e.getMessage()));
+                observer.warn("%s may notice the stop late: %s".formatted(peer, e.getMessage()));
             }
         }
     }
@@ -164,10 +161,7 @@ final class RestartSequence {
             if (!isUndo() && !job.progress().rollback()) {
                 throw failed;
             }
-            observer.log()
-                    .accept(
-                            "  warning: %s stops without a drain: %s"
-                                    .formatted(node, failed.getMessage()));
+            observer.warn("%s stops without a drain: %s".formatted(node, failed.getMessage()));
         }
     }
 
@@ -257,12 +251,7 @@ final class RestartSequence {
         long readySinceMs = observer.ticker().nowMs();
         watcher.expect(Expectation.CALM);
         if (joins) {
-            observer.await(
-                    node + " to pause its expiry checks",
-                    () -> {
-                        pause.include(node);
-                        return List.of();
-                    });
+            observer.perform(node + " to pause its expiry checks", () -> pause.include(node));
             new CatchUp(observer, gate, node).await(configsBeforeStop);
         } else if (!isCluster()) {
             if (isUndo()) {
@@ -324,13 +313,12 @@ final class RestartSequence {
     /** The fence admits members, which would relay their clients' config reads through it. */
     private void avoidUpstream(String server) throws StepFailedException, InterruptedException {
         if (observer.file().hasConfigs()) {
-            observer.await(
+            observer.perform(
                     "the members to change their config upstream",
                     () -> {
                         for (String member : observer.state().running(Software.CATAMARAN)) {
                             observer.cluster().restarts().avoidUpstream(member, server);
                         }
-                        return List.of();
                     });
         }
     }

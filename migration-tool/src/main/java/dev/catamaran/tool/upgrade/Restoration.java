@@ -87,10 +87,12 @@ record Restoration(
     }
 
     private void awaitRaft() throws StepFailedException, InterruptedException {
-        List<String> servers = observer.state().where(node -> node.runsAtLeast("1.4.0"));
+
         // beside a server of 1.3, they keep the old raft
-        for (String server :
-                servers.equals(observer.file().addresses()) ? servers : List.<String>of()) {
+        if (!observer.state().nodes().stream().allMatch(node -> node.runsAtLeast("1.4.0"))) {
+            return;
+        }
+        for (String server : observer.file().addresses()) {
             observer.await(
                     server + " to leave its old raft",
                     () ->

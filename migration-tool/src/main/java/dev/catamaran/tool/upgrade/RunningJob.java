@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -110,29 +111,33 @@ final class RunningJob {
         return progress.mark(key);
     }
 
+    private void changeMarks(Consumer<Map<String, String>> change) throws IOException {
+        update(now -> now.withMarks(change));
+    }
+
+    /** Marks the present time, unless an earlier run has marked one. Returns the marked time. */
+    long markTime(String key) throws IOException {
+        if (mark(key).isEmpty()) {
+            setMark(key, Long.toString(observer.ticker().nowMs()));
+        }
+        return Long.parseLong(mark(key).orElseThrow());
+    }
+
     void setMark(String key, String value) throws IOException {
-        update(now -> now.withMarks(marks -> marks.put(key, value)));
+        changeMarks(marks -> marks.put(key, value));
     }
 
     void clearMark(String key) throws IOException {
-        update(now -> now.withMarks(marks -> marks.remove(key)));
+        changeMarks(marks -> marks.remove(key));
     }
 
     /** Forgets the commands that this step has run for a node. */
     void forgetCommands(String address) throws IOException {
-        update(
-                now ->
-                        now.withMarks(
-                                marks ->
-                                        marks.keySet()
-                                                .removeIf(key -> key.endsWith(" " + address))));
+        changeMarks(marks -> marks.keySet().removeIf(key -> key.endsWith(" " + address)));
     }
 
     void forget(List<CommandName> names, String address) throws IOException {
-        update(
-                now ->
-                        now.withMarks(
-                                marks -> names.forEach(name -> marks.remove(key(name, address)))));
+        changeMarks(marks -> names.forEach(name -> marks.remove(key(name, address))));
     }
 
     boolean hasBegun(CommandName name, String address) {

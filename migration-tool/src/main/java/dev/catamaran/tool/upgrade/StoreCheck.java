@@ -8,13 +8,11 @@ import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Checks that the database which the next servers would use holds what the running one serves. The
@@ -63,64 +61,52 @@ final class StoreCheck {
     CheckResult end(Map<String, Set<String>> stores)
             throws StepFailedException, InterruptedException {
         Optional<Content> after = before.isEmpty() || stores.isEmpty() ? Optional.empty() : read();
-        List<Finding> findings = new ArrayList<>();
-        unreadable.stream()
-                .limit(1)
-                .forEach(
-                        why ->
-                                findings.add(
-                                        new Finding(
-                                                server,
-                                                "content-unreadable",
-                                                why,
-                                                "give the driver an admin's login. To upgrade"
-                                                    + " without comparing configs and users, add"
-                                                    + " --accept "
-                                                        + Content.CHANGED)));
-        after.ifPresent(
-                later ->
-                        stores.forEach(
-                                (node, digests) -> {
-                                    Set<String> lacking =
-                                            before.orElseThrow().lackingIn(digests, later).stream()
-                                                    .map(ContentKey::toString)
-                                                    .collect(Collectors.toSet());
-                                    if (!lacking.isEmpty()) {
-                                        findings.add(
-                                                new Finding(
-                                                        node,
-                                                        Content.STORE_DIFFERS,
-                                                        "the database that its settings name does"
-                                                            + " not hold what the running server"
-                                                            + " serves: "
-                                                                + Baseline.some(lacking),
-                                                        "make the settings name the store that the"
-                                                            + " server really uses, which may be"
-                                                            + " its embedded Derby"));
-                                    }
-                                }));
-        if (findings.isEmpty()) {
-            return new CheckResult(
-                    List.of(),
-                    after.stream()
-                            .map(
-                                    later ->
-                                            "The database holds what the server serves: %s."
-                                                    .formatted(
-                                                            later.counts(
-                                                                    later,
-                                                                    EnumSet.complementOf(
-                                                                            EnumSet.of(
-                                                                                    ContentKey.Type
-                                                                                            .BETA)))))
-                            .toList());
+        if (!unreadable.isEmpty()) {
+            Finding finding =
+                    new Finding(
+                            server,
+                            "content-unreadable",
+                            unreadable.get(0),
+                            "give the driver an admin's login. To upgrade"
+                                    + " without comparing configs and users, add"
+                                    + " --accept "
+                                    + Content.CHANGED);
+            return unlessAccepted(Content.CHANGED, List.of(finding));
         }
-        return accepted.contains(unreadable.isEmpty() ? Content.STORE_DIFFERS : Content.CHANGED)
-                ? new CheckResult(
-                        List.of(),
-                        findings.stream()
-                                .map(finding -> "Accepted: " + finding.evidence())
-                                .toList())
+        if (after.isEmpty()) {
+            return CheckResult.NOTHING;
+        }
+        Content later = after.get();
+        List<Finding> findings = new ArrayList<>();
+        stores.forEach(
+                (node, digests) -> {
+                    Set<ContentKey> lacking = before.orElseThrow().lackingIn(digests, later);
+                    if (!lacking.isEmpty()) {
+                        findings.add(
+                                new Finding(
+                                        node,
+                                        Content.STORE_DIFFERS,
+                                        "the database that its settings name does"
+                                                + " not hold what the running server"
+                                                + " serves: "
+                                                + Baseline.some(lacking),
+                                        "make the settings name the store that the"
+                                                + " server really uses, which may be"
+                                                + " its embedded Derby"));
+                    }
+                });
+        if (!findings.isEmpty()) {
+            return unlessAccepted(Content.STORE_DIFFERS, findings);
+        }
+        String counts = later.counts(later, Content.WITHOUT_BETAS);
+        return CheckResult.ofNotes(
+                List.of("The database holds what the server serves: %s.".formatted(counts)));
+    }
+
+    private CheckResult unlessAccepted(String key, List<Finding> findings) {
+        return accepted.contains(key)
+                ? CheckResult.ofNotes(
+                        findings.stream().map(one -> "Accepted: " + one.evidence()).toList())
                 : CheckResult.of(findings);
     }
 }

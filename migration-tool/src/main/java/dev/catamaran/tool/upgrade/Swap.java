@@ -1,12 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -68,7 +66,7 @@ record Swap(
     }
 
     private static boolean isNacos3(String release) {
-        return MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
+        return NacosReleases.is(release, NacosReleases::isNacos3);
     }
 
     private ManagedServer leaving() {
@@ -119,13 +117,7 @@ record Swap(
         if (!coming().runs().test(now)) {
             job.once(CommandName.BEFORE_NODE, node);
             if (isSingle() && job.mark(STOPPED_AT).isEmpty()) {
-                if (!step.swapsForward()
-                        && new ContentGate(
-                                        observer,
-                                        job,
-                                        step,
-                                        gate.accepted().contains(Content.CHANGED))
-                                .findsLoss(node)) {
+                if (!step.swapsForward() && gate.content(step).findsLoss(node)) {
                     observer.log()
                             .accept(
                                     "  %s has lost content, so a Derby database returns as it was before the upgrade"
@@ -140,7 +132,7 @@ record Swap(
                 }
                 sequence.closeSingle(node);
                 saveRecords(node);
-                job.setMark(STOPPED_AT, Long.toString(observer.ticker().nowMs()));
+                job.markTime(STOPPED_AT);
             }
             sequence.stop(leaving(), node);
             if (step.swapsForward()) {
@@ -166,12 +158,9 @@ record Swap(
                 job.mark(OUTAGE).map("; no server answered for %s s"::formatted).orElse("");
         if (step.kind() == Step.Kind.RETURN) {
             // the old home has the lock of the job that stopped its server
-            observer.await(
+            observer.perform(
                     "the old lock to be removed",
-                    () -> {
-                        observer.cluster().remove(node, Canary.LOCK);
-                        return List.of();
-                    });
+                    () -> observer.cluster().remove(node, Canary.LOCK));
             summary += job.mark(CARRYING).isPresent() ? carryBack(node) : "";
         }
         admit(coming(), node);
@@ -230,16 +219,9 @@ record Swap(
     private void saveRecords(String node)
             throws IOException, StepFailedException, InterruptedException {
         try {
-            job.store()
-                    .saveCarried(
-                            step.swapsForward()
-                                    ? observer.inventory(node).records()
-                                    : observer.retry(
-                                                    "the records of " + node,
-                                                    Duration.ofSeconds(10),
-                                                    () -> observer.cluster().inventory(node))
-                                            .records(),
-                            node);
+            Duration limit =
+                    step.swapsForward() ? observer.file().times().gate() : Duration.ofSeconds(10);
+            job.store().saveCarried(observer.inventory(node, limit).records(), node);
             job.setMark(CARRYING, "yes");
         } catch (StepFailedException unreadable) {
             if (step.swapsForward()) {
@@ -259,12 +241,11 @@ record Swap(
         RegistryTable now = observer.inventory(node).records();
         RecordChanges instances = RecordChanges.ofInstances(now, wanted);
         RecordChanges settings = RecordChanges.ofSettings(now, wanted);
-        observer.await(
+        observer.perform(
                 node + " to take the records",
                 () -> {
                     observer.cluster().swaps().write(node, instances);
                     observer.cluster().swaps().write(node, settings);
-                    return List.of();
                 });
         job.clearMark(CARRYING);
         return "; %d records were carried back".formatted(instances.size() + settings.size());

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.records.HealthChecker;
+import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.tool.migrate.Holdable;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -46,7 +47,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         if (inventory.isEmpty() || known.releases().isEmpty()) {
             return CheckResult.of(findings);
         }
-        String target = known.releases().get(known.releases().size() - 1);
+        String target = known.target();
         List<Client> cutOff = SwapPlanner.cutOff(known.clients(), target);
         if (!cutOff.isEmpty() && !accepted.contains(CUT_OFF)) {
             findings.add(
@@ -68,15 +69,14 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                             read.set(0, data(cluster, inventory.get(), target));
                             return List.of();
                         });
-        failures.forEach(
-                failure ->
-                        findings.add(
-                                new Finding(
-                                        "",
-                                        "cluster-unreadable",
-                                        failure,
-                                        "give the driver an admin's login, and run the check"
-                                                + " again")));
+        for (String failure : failures) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "cluster-unreadable",
+                            failure,
+                            "give the driver an admin's login, and run the check" + " again"));
+        }
         return CheckResult.of(findings).and(read.get(0));
     }
 
@@ -106,14 +106,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         if (NacosReleases.validatesHealthChecks(NacosReleases.version(target))) {
             Set<String> probed =
                     inventory.records().entries().values().stream()
-                            .filter(
-                                    entry ->
-                                            entry.clusters().values().stream()
-                                                    .anyMatch(
-                                                            one ->
-                                                                    one.checker()
-                                                                            instanceof
-                                                                            HealthChecker.Http))
+                            .filter(SwapCheck::hasHttpCheck)
                             .map(entry -> entry.key().text())
                             .collect(Collectors.toSet());
             if (!probed.isEmpty()) {
@@ -178,21 +171,16 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
     private static Optional<Finding> unfit(Inventory inventory) {
         Set<String> unfit = new TreeSet<>(Holdable.leftBehind(inventory.records()));
         TreeSet<String> ephemeral = new TreeSet<>(inventory.ephemeral());
-        inventory.records().entries().values().stream()
-                .filter(
-                        entry ->
-                                !entry.instances().isEmpty()
-                                        && !ephemeral
-                                                .subSet(
-                                                        entry.key().text() + "/",
-                                                        entry.key().text() + "/\uffff")
-                                                .isEmpty())
-                .forEach(
-                        entry ->
-                                unfit.add(
-                                        entry.key()
-                                                + ": it has persistent and ephemeral instances, and"
-                                                + " a 2.x service has one kind"));
+        for (ServiceEntry entry : inventory.records().entries().values()) {
+            String prefix = entry.key().text() + "/";
+            if (!entry.instances().isEmpty()
+                    && !ephemeral.subSet(prefix, prefix + "\uffff").isEmpty()) {
+                unfit.add(
+                        entry.key()
+                                + ": it has persistent and ephemeral instances, and"
+                                + " a 2.x service has one kind");
+            }
+        }
         return unfit.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -216,7 +204,12 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                                 "Nacos 3.x merges the default namespace with the one named public,"
                                     + " and does not start while these configs differ between them:"
                                     + " "
-                                        + Baseline.some(Set.copyOf(conflicts)),
+                                        + Baseline.some(conflicts),
                                 "delete one of each pair, or give both the same content"));
+    }
+
+    private static boolean hasHttpCheck(ServiceEntry entry) {
+        return entry.clusters().values().stream()
+                .anyMatch(one -> one.checker() instanceof HealthChecker.Http);
     }
 }

@@ -37,21 +37,16 @@ record Undo(
     /** Whether the step has changed anything that can be taken back. */
     boolean applies(Step step) {
         return switch (step.kind()) {
-            case CATAMARAN, NACOS2 ->
-                    job.mark(JobProgress.NODE)
-                            .filter(node -> hasStopped(step.stop(), node))
-                            .isPresent();
-            case ROLL, LAST_ROLL, REPLACE ->
-                    job.mark(JobProgress.NODE)
-                            .filter(node -> hasStopped(CommandName.STOP_OLD, node))
-                            .isPresent();
+            case CATAMARAN, NACOS2 -> hasStopped(step.stop());
+            case ROLL, LAST_ROLL, REPLACE -> hasStopped(CommandName.STOP_OLD);
             case MIRRORING, JRAFT -> job.mark(JobProgress.ORDERED).isPresent();
             default -> false;
         };
     }
 
     /** A stop that has failed may still have ended its server. */
-    private boolean hasStopped(CommandName stop, String node) {
+    private boolean hasStopped(CommandName stop) {
+        String node = job.mark(JobProgress.NODE).orElse("");
         return job.hasRun(stop, node)
                 || (job.hasBegun(stop, node) && observer.cluster().node(node).runs(Software.NONE));
     }

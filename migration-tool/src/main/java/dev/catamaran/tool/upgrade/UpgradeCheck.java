@@ -36,48 +36,43 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
         List<Finding> findings = new ArrayList<>();
         List<ClusterState> states = new ArrayList<>();
-        observer.poll(
+        List<String> problems =
+                observer.poll(
                         "a healthy cluster",
                         limit,
                         () -> {
                             states.add(0, observer.state());
                             return states.get(0).unready(Step.of(Step.Kind.PREFLIGHT).allowed());
-                        })
-                .forEach(
-                        problem ->
-                                findings.add(
-                                        new Finding(
-                                                "",
-                                                "cluster-unhealthy",
-                                                problem,
-                                                "correct the file or the login, or repair what"
-                                                        + " catamaran doctor reports")));
+                        });
+        for (String problem : problems) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "cluster-unhealthy",
+                            problem,
+                            "correct the file or the login, or repair what"
+                                    + " catamaran doctor reports"));
+        }
         ClusterState cluster = states.get(0);
         boolean healthy = findings.isEmpty();
         Map<String, Inventory> reading = new HashMap<>();
         List<String> differences = healthy ? differences(limit, reading) : List.of();
         Optional<Inventory> inventory =
                 Optional.ofNullable(reading.get(observer.file().addresses().get(0)));
-        if (healthy) {
+        if (!differences.isEmpty()) {
             boolean readable = inventory.isPresent();
-            differences.stream()
-                    .findFirst()
-                    .ifPresent(
-                            problem ->
-                                    findings.add(
-                                            new Finding(
-                                                    "",
-                                                    readable
-                                                            ? "records-differ"
-                                                            : "cluster-unreadable",
-                                                    problem,
-                                                    !readable
-                                                            ? "give the driver an admin's login"
-                                                            : "compare the nodes with catamaran"
-                                                                  + " verify, and register what is"
-                                                                  + " missing again; where a node"
-                                                                  + " lacks a whole service, save"
-                                                                  + " that service again")));
+            findings.add(
+                    new Finding(
+                            "",
+                            readable ? "records-differ" : "cluster-unreadable",
+                            differences.get(0),
+                            !readable
+                                    ? "give the driver an admin's login"
+                                    : "compare the nodes with catamaran"
+                                            + " verify, and register what is"
+                                            + " missing again; where a node"
+                                            + " lacks a whole service, save"
+                                            + " that service again"));
         }
         boolean staged = observer.file().way() == Way.STAGED;
         for (String obstacle :
@@ -104,17 +99,15 @@ public record UpgradeCheck(Observer observer, Platform platform) {
             String check = observer.file().hosts().isPresent() ? "node-unusable" : "kubernetes";
             String remedy = "repair that, or run catamaran upgrade init again";
             Finding unreadable = new Finding("", check, String.valueOf(e.getMessage()), remedy);
-            result = result.and(CheckResult.of(List.of(unreadable)));
+            result = result.and(CheckResult.of(unreadable));
         }
         if (hasContent) {
             result =
                     result.and(store.end(result.stores()))
-                            .and(new CheckResult(List.of(), defaultPasswordNote()));
+                            .and(CheckResult.ofNotes(defaultPasswordNote()));
         }
         if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
-            result =
-                    result.and(
-                            new CheckResult(List.of(), platform.inspector().traffic().describe()));
+            result = result.and(CheckResult.ofNotes(platform.inspector().traffic().describe()));
         }
         if (healthy) {
             result = result.and(clients());
@@ -174,10 +167,10 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     Client.describe(clients).stream().map(line -> "Clients: " + line).toList(),
                     clients,
                     List.of(),
-                    false);
+                    false,
+                    Map.of());
         } catch (IOException e) {
-            return new CheckResult(
-                    List.of(), List.of("The clients cannot be listed: " + e.getMessage()));
+            return CheckResult.ofNotes(List.of("The clients cannot be listed: " + e.getMessage()));
         }
     }
 
@@ -200,25 +193,17 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         try {
             String target = platform.inspector().releaseIn(then.get());
             return new CheckResult(
-                    SecondJob.obstacle(
-                                    first.releases().get(first.releases().size() - 1),
-                                    target,
-                                    accepted)
-                            .stream()
-                            .toList(),
+                    SecondJob.obstacle(first.target(), target, accepted).stream().toList(),
                     List.of(
                             "The job to Nacos %s has a check of its own, once the first has ended. If that refuses, the cluster stays as the first job has left it."
                                     .formatted(target)));
         } catch (IOException e) {
             return CheckResult.of(
-                    List.of(
-                            new Finding(
-                                    "",
-                                    observer.file().hosts().isPresent()
-                                            ? "nacos2-archive"
-                                            : "image",
-                                    String.valueOf(e.getMessage()),
-                                    "supply it, or correct then in the file")));
+                    new Finding(
+                            "",
+                            observer.file().hosts().isPresent() ? "nacos2-archive" : "image",
+                            String.valueOf(e.getMessage()),
+                            "supply it, or correct then in the file"));
         }
     }
 }

@@ -126,8 +126,7 @@ public abstract class EnginePlatform implements ServerControl {
             releases = images.orElse(null);
             return check.runAndSave(this, images, cluster, accepted);
         } catch (IOException e) {
-            return CheckResult.of(
-                    List.of(EngineCheck.unreadable(deployment instanceof Compose, e)));
+            return CheckResult.of(EngineCheck.unreadable(deployment instanceof Compose, e));
         }
     }
 

@@ -28,13 +28,12 @@ public final class SchemaAnswer {
         }
         if (!json.has("findings")) {
             return CheckResult.of(
-                    List.of(
-                            new Finding(
-                                    address,
-                                    "node-unusable",
-                                    "the database cannot be checked with the node's settings: "
-                                            + output.error(),
-                                    "repair that")));
+                    new Finding(
+                            address,
+                            "node-unusable",
+                            "the database cannot be checked with the node's settings: "
+                                    + output.error(),
+                            "repair that"));
         }
         List<Finding> findings = new ArrayList<>();
         List<String> warnings = new ArrayList<>();

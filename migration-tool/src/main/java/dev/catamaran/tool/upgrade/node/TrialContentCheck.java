@@ -8,10 +8,8 @@ import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Compares the content of a trial server with that of the running one. The running server is read
@@ -100,22 +98,13 @@ public final class TrialContentCheck {
         if (!differing.isEmpty()) {
             throw new IOException(
                     "it does not serve what the running server does: %s. Make the settings name the store that the server really uses, or add --accept %s (for upgrade prove itself, --no-compare)"
-                            .formatted(
-                                    Baseline.some(
-                                            differing.stream()
-                                                    .map(ContentKey::toString)
-                                                    .collect(Collectors.toSet())),
-                                    Content.STORE_DIFFERS));
+                            .formatted(Baseline.some(differing), Content.STORE_DIFFERS));
         }
         if (nacos3) {
             return "It has the running server's content by name. The default namespace was not"
                     + " compared.";
         }
         return "It has the running server's %s."
-                .formatted(
-                        before.get()
-                                .counts(
-                                        shown,
-                                        EnumSet.complementOf(EnumSet.of(ContentKey.Type.BETA))));
+                .formatted(before.get().counts(shown, Content.WITHOUT_BETAS));
     }
 }

@@ -89,9 +89,10 @@ public record Baseline(Set<String> ephemeral, Set<String> persistent, Edits edit
         }
     }
 
-    /** The first few of these instances, for a message. */
-    public static String some(Set<String> instances) {
-        return String.join(", ", instances.stream().sorted().limit(NAMED).toList())
-                + (instances.size() > NAMED ? ", ..." : "");
+    /** The first few of these items, for a message. */
+    public static String some(Collection<?> items) {
+        List<String> names = items.stream().map(Object::toString).distinct().sorted().toList();
+        return String.join(", ", names.stream().limit(NAMED).toList())
+                + (names.size() > NAMED ? ", ..." : "");
     }
 }

@@ -27,24 +27,29 @@ public record CheckResult(
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
     public CheckResult(List<Finding> findings, List<String> notes) {
-        this(findings, notes, List.of(), List.of(), false);
-    }
-
-    public CheckResult(
-            List<Finding> findings,
-            List<String> notes,
-            List<Client> clients,
-            List<String> releases,
-            boolean embedded) {
-        this(findings, notes, clients, releases, embedded, Map.of());
+        this(findings, notes, List.of(), List.of(), false, Map.of());
     }
 
     public static CheckResult of(List<Finding> findings) {
         return new CheckResult(findings, List.of());
     }
 
+    public static CheckResult of(Finding finding) {
+        return of(List.of(finding));
+    }
+
+    public static CheckResult ofNotes(List<String> notes) {
+        return new CheckResult(List.of(), notes);
+    }
+
     public static CheckResult ofReleases(Collection<String> releases) {
-        return new CheckResult(List.of(), List.of(), List.of(), List.copyOf(releases), false);
+        return new CheckResult(
+                List.of(), List.of(), List.of(), List.copyOf(releases), false, Map.of());
+    }
+
+    /** The last of the releases; empty if there is none. */
+    public String target() {
+        return releases.isEmpty() ? "" : releases.get(releases.size() - 1);
     }
 
     public CheckResult and(CheckResult other) {

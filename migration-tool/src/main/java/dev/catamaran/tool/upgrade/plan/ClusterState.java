@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What all nodes said, in the order of the upgrade file, and what follows from it. */
 public record ClusterState(List<NodeState> nodes) {
@@ -74,19 +75,7 @@ public record ClusterState(List<NodeState> nodes) {
                 .filter(node -> !node.address().equals(address))
                 .sorted(
                         Comparator.comparing((NodeState node) -> node.release().isPresent())
-                                .thenComparingInt(
-                                        node ->
-                                                node.release()
-                                                        .map(
-                                                                own ->
-                                                                        where(
-                                                                                        other ->
-                                                                                                other
-                                                                                                        .runsBefore(
-                                                                                                                own
-                                                                                                                        .text()))
-                                                                                .size())
-                                                        .orElse(0))
+                                .thenComparingInt(this::serversBefore)
                                 .thenComparingLong(node -> -leaderships(node.address())))
                 .map(NodeState::address)
                 .toList();
@@ -115,6 +104,17 @@ public record ClusterState(List<NodeState> nodes) {
                 .toList();
     }
 
+    /** How many servers run an earlier release than this node. */
+    private int serversBefore(NodeState node) {
+        return node.release()
+                .map(own -> where(other -> other.runsBefore(own.text())).size())
+                .orElse(0);
+    }
+
+    private Stream<NodeState.MemberState> members() {
+        return nodes.stream().flatMap(node -> node.member().stream());
+    }
+
     private long leaderships(String address) {
         return nodes.stream()
                 .flatMap(node -> node.leaders().values().stream())
@@ -137,16 +137,12 @@ public record ClusterState(List<NodeState> nodes) {
 
     /** Whether every member that answers still follows the raft group of Nacos 1.4. */
     public boolean awaitsNacosLeader() {
-        return nodes.stream()
-                .flatMap(node -> node.member().stream())
-                .allMatch(member -> member.rules().equals("left"));
+        return members().allMatch(member -> member.rules().equals("left"));
     }
 
     /** Whether every member that answers still runs the raft that Nacos 1.3 can join. */
     public boolean sharesRaft() {
-        return nodes.stream()
-                .flatMap(node -> node.member().stream())
-                .allMatch(member -> member.rules().equals("shared"));
+        return members().allMatch(member -> member.rules().equals("shared"));
     }
 
     /** The Nacos 1.x server that the others of its kind follow. */
@@ -159,9 +155,7 @@ public record ClusterState(List<NodeState> nodes) {
     }
 
     public boolean awaitsSnapshot() {
-        return nodes.stream()
-                .flatMap(node -> node.member().stream())
-                .anyMatch(NodeState.MemberState::awaitsSnapshot);
+        return members().anyMatch(NodeState.MemberState::awaitsSnapshot);
     }
 
     public Optional<String> hold() {
@@ -228,12 +222,9 @@ public record ClusterState(List<NodeState> nodes) {
      * none has secrets of 3.x yet.
      */
     public boolean awaitsFirstNacos3(String target) {
-        return MemberVersion.parse(target).filter(NacosReleases::isNacos3).isPresent()
+        return NacosReleases.is(target, NacosReleases::isNacos3)
                 && nodes.stream()
-                        .allMatch(
-                                node ->
-                                        node.release()
-                                                .filter(release -> !NacosReleases.isNacos3(release))
-                                                .isPresent());
+                        .map(NodeState::release)
+                        .allMatch(own -> own.isPresent() && !NacosReleases.isNacos3(own.get()));
     }
 }

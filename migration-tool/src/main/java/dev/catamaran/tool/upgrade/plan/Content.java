@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,10 @@ public record Content(
         Map<ContentKey, String> items, Set<ContentKey.Type> unavailable, long historyId) {
     /** With {@code --accept}, a difference is reported and does not stop the run. */
     public static final String CHANGED = "content-changed";
+
+    /** The types in a reading that has asked for no beta. */
+    public static final Set<ContentKey.Type> WITHOUT_BETAS =
+            Set.copyOf(EnumSet.complementOf(EnumSet.of(ContentKey.Type.BETA)));
 
     /**
      * With {@code --accept}, the next servers may use a store that lacks what the running one
@@ -52,10 +57,7 @@ public record Content(
     private boolean isCopy(ContentKey key) {
         return key.config()
                 .filter(config -> config.namespace().equals(ConfigKey.PUBLIC))
-                .map(
-                        config ->
-                                ContentKey.of(
-                                        key.type(), List.of("", config.group(), config.dataId())))
+                .map(config -> inNamespace(key, ""))
                 .filter(items::containsKey)
                 .isPresent();
     }
@@ -70,17 +72,8 @@ public record Content(
         }
         return key.config()
                 .filter(Content::isInMergedNamespace)
-                .map(
-                        config ->
-                                ContentKey.of(
-                                        key.type(),
-                                        List.of(
-                                                config.namespace().isEmpty()
-                                                        ? ConfigKey.PUBLIC
-                                                        : "",
-                                                config.group(),
-                                                config.dataId())))
-                .map(items::get);
+                .map(config -> config.namespace().isEmpty() ? ConfigKey.PUBLIC : "")
+                .map(other -> items.get(inNamespace(key, other)));
     }
 
     /** Whether Nacos 3.x shows this config in its default namespace. */
@@ -141,16 +134,14 @@ public record Content(
         return digests.contains(key.digest(md5))
                 || key.config()
                         .filter(config -> config.namespace().isEmpty())
-                        .map(
-                                config ->
-                                        ContentKey.of(
-                                                        key.type(),
-                                                        List.of(
-                                                                ConfigKey.PUBLIC,
-                                                                config.group(),
-                                                                config.dataId()))
-                                                .digest(md5))
+                        .map(config -> inNamespace(key, ConfigKey.PUBLIC).digest(md5))
                         .filter(digests::contains)
                         .isPresent();
+    }
+
+    /** The key of the same config or beta in another namespace. */
+    private static ContentKey inNamespace(ContentKey key, String namespace) {
+        ConfigKey config = key.config().orElseThrow();
+        return ContentKey.of(key.type(), List.of(namespace, config.group(), config.dataId()));
     }
 }

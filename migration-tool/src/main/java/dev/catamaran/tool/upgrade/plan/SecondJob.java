@@ -17,22 +17,12 @@ public final class SecondJob {
      */
     public static boolean isDue(
             Way first, Optional<String> unfinishedTarget, ClusterState cluster) {
-        return unfinishedTarget
-                .map(
-                        target ->
-                                MemberVersion.parse(target)
-                                        .filter(NacosReleases::isNacos3)
-                                        .isPresent())
-                .orElseGet(
-                        () ->
-                                !cluster.running(Software.NACOS_3).isEmpty()
-                                        || cluster.nodes().stream()
-                                                .allMatch(
-                                                        node ->
-                                                                node.runsAtLeast(
-                                                                        first == Way.STAGED
-                                                                                ? "2.3.0"
-                                                                                : "2.5.0")));
+        if (unfinishedTarget.isPresent()) {
+            return NacosReleases.is(unfinishedTarget.get(), NacosReleases::isNacos3);
+        }
+        String least = first == Way.STAGED ? "2.3.0" : "2.5.0";
+        return !cluster.running(Software.NACOS_3).isEmpty()
+                || cluster.nodes().stream().allMatch(node -> node.runsAtLeast(least));
     }
 
     /** Why it could not follow the first job, as far as the two releases tell. */
@@ -41,26 +31,12 @@ public final class SecondJob {
         MemberVersion from = NacosReleases.version(firstTarget);
         MemberVersion to = NacosReleases.version(target);
         if (!NacosReleases.renamesDefaultNamespace(from, to)) {
-            return Optional.of(
-                    new Finding(
-                            "",
-                            "no-way",
-                            "then leads from Nacos %s to %s".formatted(from, to),
-                            "name 2.5 as the target and 3.x as then, or remove then from the"
-                                    + " file"));
+            return SwapPlanner.noWay(
+                    "then leads from Nacos %s to %s".formatted(from, to),
+                    "name 2.5 as the target and 3.x as then, or remove then from the" + " file");
         }
         return UpgradePolicy.obstacle(new UpgradePolicy.Run(UpgradePolicy.Method.ROLLING, from, to))
-                .map(one -> new Finding("", "no-way", one.reason(), one.remedy()))
-                .or(
-                        () ->
-                                UpgradePolicy.untested(to)
-                                        .filter(one -> !accepted.contains(one.id()))
-                                        .map(
-                                                one ->
-                                                        new Finding(
-                                                                "",
-                                                                one.id(),
-                                                                one.reason(),
-                                                                one.remedy())));
+                .flatMap(SwapPlanner::noWay)
+                .or(() -> SwapPlanner.untested(to, accepted));
     }
 }

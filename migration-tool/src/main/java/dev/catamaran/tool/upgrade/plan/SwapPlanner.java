@@ -44,40 +44,32 @@ public final class SwapPlanner {
         Run run = new Run(way == Way.SINGLE ? Method.SINGLE : Method.ROLLING, from, target);
         return clusterObstacle(cluster, run)
                 .or(() -> UpgradePolicy.obstacle(run).flatMap(SwapPlanner::noWay))
-                // the settings of a container are derived once, for the target
-                .or(
-                        () ->
-                                NacosReleases.isNacos3(target)
-                                                && from.compareTo(version("2.5.0")) < 0
-                                                && !hops(from, releases).stream()
-                                                        .allMatch(NacosReleases::isNacos3)
-                                        ? noWay(
-                                                "a roll to Nacos 3.x passes no release of 2.x",
-                                                "remove it from via in the file")
-                                        : Optional.empty())
-                .or(
-                        () ->
-                                hops(from, releases).stream()
-                                        .flatMap(hop -> UpgradePolicy.unlisted(hop).stream())
-                                        .findFirst()
-                                        .flatMap(
-                                                unlisted ->
-                                                        noWay(
-                                                                unlisted.reason(),
-                                                                "remove it from via in the file")))
-                .or(
-                        () ->
-                                UpgradePolicy.untested(target)
-                                        .filter(one -> !accepted.contains(one.id()))
-                                        .map(
-                                                one ->
-                                                        new Finding(
-                                                                "",
-                                                                one.id(),
-                                                                one.reason(),
-                                                                one.remedy())))
+                .or(() -> hopObstacle(from, target, hops(from, releases)))
+                .or(() -> untested(target, accepted))
                 .stream()
                 .toList();
+    }
+
+    private static Optional<Finding> hopObstacle(
+            MemberVersion from, MemberVersion target, Set<MemberVersion> hops) {
+        String remedy = "remove it from via in the file";
+        // the settings of a container are derived once, for the target
+        if (NacosReleases.isNacos3(target)
+                && isBefore(from, version("2.5.0"))
+                && !hops.stream().allMatch(NacosReleases::isNacos3)) {
+            return noWay("a roll to Nacos 3.x passes no release of 2.x", remedy);
+        }
+        return hops.stream()
+                .flatMap(hop -> UpgradePolicy.unlisted(hop).stream())
+                .findFirst()
+                .flatMap(unlisted -> noWay(unlisted.reason(), remedy));
+    }
+
+    /** Refuses a target that was never run, unless the operator accepts it. */
+    static Optional<Finding> untested(MemberVersion target, Set<String> accepted) {
+        return UpgradePolicy.untested(target)
+                .filter(one -> !accepted.contains(one.id()))
+                .map(one -> new Finding("", one.id(), one.reason(), one.remedy()));
     }
 
     private static Optional<Finding> clusterObstacle(ClusterState cluster, Run run) {
@@ -101,11 +93,11 @@ public final class SwapPlanner {
                 : Optional.empty();
     }
 
-    private static Optional<Finding> noWay(Obstacle obstacle) {
+    static Optional<Finding> noWay(Obstacle obstacle) {
         return noWay(obstacle.reason(), obstacle.remedy());
     }
 
-    private static Optional<Finding> noWay(String evidence, String remedy) {
+    static Optional<Finding> noWay(String evidence, String remedy) {
         return Optional.of(new Finding("", "no-way", evidence, remedy));
     }
 
@@ -135,7 +127,7 @@ public final class SwapPlanner {
     public static List<Step> upgrade(
             ClusterState cluster, Way way, CheckResult check, boolean doubleWrite) {
         MemberVersion oldest = cluster.oldestRelease().orElseThrow();
-        String target = check.releases().get(check.releases().size() - 1);
+        String target = check.target();
         Function<Kind, Step> step = kind -> new Step(kind, 0, oldest.text(), target);
         List<Step> steps =
                 new ArrayList<>(List.of(step.apply(Kind.PREFLIGHT), step.apply(Kind.BACKUP)));

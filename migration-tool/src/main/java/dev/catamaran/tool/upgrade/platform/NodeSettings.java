@@ -50,18 +50,13 @@ public record NodeSettings(
         nodes.forEach(
                 (address, node) -> {
                     node.findings.forEach(problem -> findings.add(problem.at(address)));
-                    node.notes.forEach(
-                            note ->
-                                    notes.add(
-                                            nodes.values().stream()
-                                                                    .allMatch(
-                                                                            other ->
-                                                                                    other.notes
-                                                                                            .contains(
-                                                                                                    note))
-                                                            && note.startsWith(SecurityNotes.PREFIX)
-                                                    ? note
-                                                    : address + ": " + note));
+                    for (String note : node.notes) {
+                        boolean ofAll =
+                                note.startsWith(SecurityNotes.PREFIX)
+                                        && nodes.values().stream()
+                                                .allMatch(other -> other.notes.contains(note));
+                        notes.add(ofAll ? note : address + ": " + note);
+                    }
                     for (Setting setting : node.settings) {
                         String fate =
                                 "%s (%s) is %s: %s"
@@ -85,17 +80,11 @@ public record NodeSettings(
                     }
                 });
         findings.addAll(difference(nodes, "login switch", node -> Boolean.toString(node.logins)));
-        nodes.values().stream()
-                .flatMap(node -> node.digests.keySet().stream())
-                .distinct()
-                .sorted()
-                .forEach(
-                        name ->
-                                findings.addAll(
-                                        difference(
-                                                nodes,
-                                                name,
-                                                node -> node.digests.getOrDefault(name, ""))));
+        Set<String> names = new TreeSet<>();
+        nodes.values().forEach(node -> names.addAll(node.digests.keySet()));
+        for (String name : names) {
+            findings.addAll(difference(nodes, name, node -> node.digests.getOrDefault(name, "")));
+        }
         boolean logins = nodes.values().stream().anyMatch(NodeSettings::logins);
         if (logins && !hasLogin) {
             findings.add(
@@ -128,7 +117,7 @@ public record NodeSettings(
             all.add(0, logins ? "Logins are on, and stay on." : "Logins are off, and stay off.");
         }
         boolean derby = nodes.values().stream().anyMatch(node -> Boolean.TRUE.equals(node.derby));
-        return new CheckResult(findings, all, List.of(), List.of(), derby);
+        return new CheckResult(findings, all, List.of(), List.of(), derby, Map.of());
     }
 
     private static List<Finding> difference(
