@@ -11,8 +11,8 @@ import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.node.PortProbe;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,13 +41,13 @@ final class ComposeCheck extends EngineCheck {
     protected void save(SavedFiles saved) throws IOException, InterruptedException {
         ComposeModel pinned = model;
         for (String service : compose.services().values()) {
-            if (ImageName.floats(image(model, service))) {
+            if (ImageName.floats(model.image(service))) {
                 Container old = checked.get(service);
                 // a server that was replaced already has been pinned by an earlier check
                 String tag =
                         old != null
                                 ? engine.pinImage(old)
-                                : image(ComposeModel.parse(saved.read(Workspace.MODEL)), service);
+                                : ComposeModel.parse(saved.read(Workspace.MODEL)).image(service);
                 pinned = pinned.withImage(service, tag, Map.of());
                 notes.add("The running image is kept as " + tag + ", for the way back.");
             }
@@ -62,14 +62,10 @@ final class ComposeCheck extends EngineCheck {
         saved.write(Workspace.MODEL, pinned.toJson());
     }
 
-    private static String image(ComposeModel model, String service) {
-        return model.service(service).path("image").asString("");
-    }
-
     @Override
     protected boolean runsOwnImage(String address) {
         String service = compose.service(address);
-        String image = model.service(service).path("image").asString("");
+        String image = model.image(service);
         return containers.stream()
                 .filter(one -> one.serves(compose.project(), service))
                 .allMatch(
@@ -104,7 +100,7 @@ final class ComposeCheck extends EngineCheck {
         Container container = own.get(0);
         checked.put(service, container);
         Member member = Workspace.member(address);
-        String image = model.service(service).path("image").asString("");
+        String image = model.image(service);
         findings.addAll(ComposeFindings.ofNode(model, member, container, engine.imageId(image)));
         container.addresses().stream().findFirst().ifPresent(ip -> requireReachable(member, ip));
         ports(member, service);
@@ -119,7 +115,8 @@ final class ComposeCheck extends EngineCheck {
     private void ports(Member member, String service) {
         for (JsonNode grpc : model.missingGrpcPorts(service, member.port())) {
             String port = grpc.path("published").asString("");
-            if (model.publishedPorts().contains(port) || !isFree(Integer.parseInt(port))) {
+            if (model.publishedPorts().contains(port)
+                    || !PortProbe.isFree(Integer.parseInt(port))) {
                 add(
                         member.toString(),
                         "port-taken",
@@ -132,15 +129,6 @@ final class ComposeCheck extends EngineCheck {
                         "%s: port %s will be published too, for clients of 2.x."
                                 .formatted(member, port));
             }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try {
-            new ServerSocket(port).close();
-            return true;
-        } catch (IOException | IllegalArgumentException taken) {
-            return false;
         }
     }
 

@@ -90,11 +90,8 @@ final class ComposeFindings {
                 definition
                         .path("networks")
                         .valueStream()
-                        .anyMatch(
-                                one ->
-                                        one.path("ipv4_address")
-                                                .asString("")
-                                                .equals(address.host()));
+                        .map(one -> one.path("ipv4_address").asString(""))
+                        .anyMatch(address.host()::equals);
         if (container.addresses().contains(address.host()) && !fixed) {
             add(
                     "address",
@@ -109,7 +106,7 @@ final class ComposeFindings {
     }
 
     private void image(Container container, Optional<String> imageId) {
-        String image = model.service(service).path("image").asString("");
+        String image = model.image(service);
         String remedy =
                 ("give the running image a tag (docker tag %.19s NAME:VERSION), and write that as"
                                 + " image in the Compose file; no restart is needed")

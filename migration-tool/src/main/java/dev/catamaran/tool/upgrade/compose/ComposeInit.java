@@ -87,20 +87,18 @@ public record ComposeInit(
 
     private void requireAllFiles(
             List<Container> running, Map<String, String> services, List<Finding> findings) {
-        running.stream()
-                .filter(one -> services.containsValue(one.label("service")))
-                .map(ComposeInit::configFiles)
-                .filter(used -> used.size() > files.size())
-                .findFirst()
-                .ifPresent(
-                        used ->
-                                findings.add(
-                                        new Finding(
-                                                "",
-                                                "file-differs",
-                                                "the servers were started from " + used,
-                                                "name each of these with --compose, in this"
-                                                        + " order")));
+        for (Container container : running) {
+            List<Path> used = configFiles(container);
+            if (services.containsValue(container.label("service")) && used.size() > files.size()) {
+                findings.add(
+                        new Finding(
+                                "",
+                                "file-differs",
+                                "the servers were started from " + used,
+                                "name each of these with --compose, in this" + " order"));
+                return;
+            }
+        }
     }
 
     /** The service of each address in the member list; none if the list is unusable. */
@@ -121,14 +119,7 @@ public record ComposeInit(
                         .toList();
         if (lists.isEmpty() && standalone.size() == 1) {
             String service = standalone.get(0).label("service");
-            return Map.of(
-                    service
-                            + ":"
-                            + standalone
-                                    .get(0)
-                                    .variables()
-                                    .getOrDefault("NACOS_APPLICATION_PORT", "8848"),
-                    service);
+            return Map.of(service + ":" + standalone.get(0).nacosPort(), service);
         }
         Optional<Container> ownBuild =
                 running.stream()
@@ -162,15 +153,12 @@ public record ComposeInit(
         for (String entry : lists.get(0)) {
             Optional<Member> member = Member.parse(entry);
             Optional<Container> container =
-                    member.flatMap(
-                            one ->
-                                    running.stream()
-                                            .filter(
-                                                    other ->
-                                                            !other.usesHostNetwork()
-                                                                    && other.hosts()
-                                                                            .contains(one.host()))
-                                            .findFirst());
+                    running.stream()
+                            .filter(
+                                    one ->
+                                            member.isPresent()
+                                                    && one.isReachedAs(member.get().host()))
+                            .findFirst();
             if (container.isPresent()) {
                 services.put(member.orElseThrow().toString(), container.get().label("service"));
             } else {

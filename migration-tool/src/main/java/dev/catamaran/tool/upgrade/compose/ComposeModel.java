@@ -84,6 +84,11 @@ final class ComposeModel {
         return root.path("services").path(name);
     }
 
+    /** Empty for a service that names none. */
+    String image(String service) {
+        return service(service).path("image").asString("");
+    }
+
     /** The variables that the files give a value. */
     Map<String, String> variables(String service) {
         Map<String, String> variables = new TreeMap<>();

@@ -193,7 +193,7 @@ public final class ComposePlatform extends EnginePlatform {
             String service = name(request.address());
             String model =
                     engine.ask(join(projectOf(container), "config", "--format=json", service));
-            String image = ComposeModel.parse(model).service(service).path("image").asString("");
+            String image = ComposeModel.parse(model).image(service);
             if (!engine.imageId(image).equals(Optional.of(container.imageId()))) {
                 throw new IOException(
                         "%s names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"

@@ -15,7 +15,6 @@ import dev.catamaran.tool.upgrade.file.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,12 +88,8 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
             model = model.withDataVolume(service);
             if (stage == Stage.CATAMARAN) {
                 model = model.withGrpcPorts(service, member(node.getKey()).port());
-                Map<String, String> variables = new HashMap<>(saved().settings(service).member());
-                variables.put("CATAMARAN_ADDRESS", node.getKey());
-                companion.ifPresent(
-                        one ->
-                                variables.put(
-                                        "CATAMARAN_CONFIG_UPSTREAM", "http://" + one.address()));
+                Map<String, String> variables =
+                        saved().settings(service).memberAt(node.getKey(), companion);
                 model = withCatamaran(model, service, service, variables);
             }
         }

@@ -100,7 +100,7 @@ public record Container(JsonNode json) {
         if (usesHostNetwork()) {
             return isRunning() ? List.of("127.0.0.1") : List.of();
         }
-        return json.at("/NetworkSettings/Networks")
+        return networks()
                 .valueStream()
                 .map(network -> network.path("IPAddress").asString(""))
                 .filter(address -> !address.isEmpty())
@@ -110,11 +110,26 @@ public record Container(JsonNode json) {
     /** The names and addresses by which other containers reach it. */
     public List<String> hosts() {
         List<String> hosts = new ArrayList<>(addresses());
-        hosts.addAll(List.of(name(), label("service"), json.at("/Config/Hostname").asString("")));
-        for (JsonNode network : json.at("/NetworkSettings/Networks")) {
+        hosts.addAll(List.of(name(), label("service"), hostname()));
+        for (JsonNode network : networks()) {
             network.path("Aliases").forEach(alias -> hosts.add(alias.asString("")));
         }
         return hosts;
+    }
+
+    /** Whether other containers reach it by this name or address, in a network of its own. */
+    public boolean isReachedAs(String host) {
+        return !usesHostNetwork() && hosts().contains(host);
+    }
+
+    /** Its settings in each network, by the network's name. */
+    public JsonNode networks() {
+        return json.at("/NetworkSettings/Networks");
+    }
+
+    /** The HTTP port that its variables give Nacos. */
+    public String nacosPort() {
+        return variables().getOrDefault("NACOS_APPLICATION_PORT", "8848");
     }
 
     @Override

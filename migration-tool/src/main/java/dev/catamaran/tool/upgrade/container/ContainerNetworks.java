@@ -61,7 +61,7 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
             }
             // a call to a published port of the same machine comes from the gateway
             container.stream()
-                    .flatMap(one -> one.json().at("/NetworkSettings/Networks").valueStream())
+                    .flatMap(one -> one.networks().valueStream())
                     .map(network -> network.path("Gateway").asString(""))
                     .filter(ip -> !ip.isEmpty())
                     .forEach(peers::add);

@@ -12,6 +12,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
+import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.NodeSettings;
@@ -75,7 +76,16 @@ public record ContainerSettings(
         return of(process, report, new ImageVariables(process, release, seed, mounts));
     }
 
-    /** The same for an image that has this UTF-8 locale. */
+    /** The variables of the member at an address, with those that name it and its companion. */
+    public Map<String, String> memberAt(String address, Optional<Node> upstream) {
+        Map<String, String> variables = new TreeMap<>(member);
+        variables.put("CATAMARAN_ADDRESS", address);
+        upstream.ifPresent(
+                one -> variables.put("CATAMARAN_CONFIG_UPSTREAM", "http://" + one.address()));
+        return variables;
+    }
+
+    /** These settings for an image that has this UTF-8 locale. */
     public ContainerSettings withLocale(String locale) {
         UnaryOperator<Map<String, String>> change =
                 variables -> {

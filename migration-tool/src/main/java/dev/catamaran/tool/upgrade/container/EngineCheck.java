@@ -144,7 +144,7 @@ public abstract class EngineCheck {
         }
         helpers(file);
         boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
-        boolean hasLogin = !platform.context.trial().admin().isNone();
+        boolean hasLogin = platform.context.hasLogin();
         CheckResult judged = ContainerSettings.judge(settings, hasLogin, toNacos3, accepted);
         // a faulty reading must not replace the one that the members were started from
         if (findings.isEmpty() && ContainerSettings.areSound(settings.values())) {

@@ -83,24 +83,17 @@ final class DockerCheck extends EngineCheck {
                         ? container.addresses().stream().findFirst().orElse(member.host())
                         : member.host());
         findings.addAll(obstacles(member, container, engine.containers()));
-        engine.ask(
-                        List.of(
-                                "sh",
-                                "-c",
-                                Resources.text("docker/units.sh"),
-                                "units",
-                                container.name()))
-                .lines()
-                .forEach(
-                        unit ->
-                                add(
-                                        address,
-                                        "supervisor",
-                                        "the unit %s would start the old release again"
-                                                .formatted(unit),
-                                        "one server at a time, disable that unit, and run the"
-                                                + " container with --restart=unless-stopped. Or "
-                                                + Finding.OTHER_WAYS));
+        String script = Resources.text("docker/units.sh");
+        String units = engine.ask(List.of("sh", "-c", script, "units", container.name()));
+        for (String unit : units.lines().toList()) {
+            add(
+                    address,
+                    "supervisor",
+                    "the unit %s would start the old release again".formatted(unit),
+                    "one server at a time, disable that unit, and run the"
+                            + " container with --restart=unless-stopped. Or "
+                            + Finding.OTHER_WAYS);
+        }
         Set<Integer> used = engine.usedPorts();
         for (String entry : addedPorts(address, container)) {
             int port = Integer.parseInt(entry.replaceFirst("(.*:|)(\\d+):\\d+", "$2"));
@@ -182,7 +175,7 @@ final class DockerCheck extends EngineCheck {
                                 refuse.accept(
                                         "unsupported",
                                         "mounts " + path + ", which the next images cannot share"));
-        for (JsonNode network : container.json().at("/NetworkSettings/Networks")) {
+        for (JsonNode network : container.networks()) {
             if (network.path("IPAddress").asString("").equals(node.host())
                     && network.at("/IPAMConfig/IPv4Address").asString("").isEmpty()) {
                 refuse.accept(
@@ -325,18 +318,12 @@ final class DockerCheck extends EngineCheck {
 
     private static byte[] editedFiles(DockerEngine engine, Container container)
             throws IOException, InterruptedException {
+        List<String> mounts = container.mounts().stream().map(Container.Mount::target).toList();
         List<String> files =
                 EDITED.matcher(engine.ask(List.of("docker", "diff", container.id())))
                         .results()
                         .map(line -> line.group(1))
-                        .filter(
-                                file ->
-                                        container.mounts().stream()
-                                                .noneMatch(
-                                                        mount ->
-                                                                Path.of(file)
-                                                                        .startsWith(
-                                                                                mount.target())))
+                        .filter(file -> mounts.stream().noneMatch(Path.of(file)::startsWith))
                         .toList();
         ByteArrayOutputStream tar = new ByteArrayOutputStream();
         if (!files.isEmpty()) {

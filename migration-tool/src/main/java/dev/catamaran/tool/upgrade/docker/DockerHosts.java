@@ -39,8 +39,6 @@ record DockerHosts(DockerRun docker, ProgramRunner programs, Ssh ssh) {
      * Whether its peers call a node at an address of its machine, and not at one of its container.
      */
     boolean usesMachineAddress(String address, Container container) {
-        return !engine(address).isLocal()
-                || container.usesHostNetwork()
-                || !container.hosts().contains(member(address).host());
+        return !engine(address).isLocal() || !container.isReachedAs(member(address).host());
     }
 }

@@ -152,12 +152,7 @@ public record DockerInit(
         List<Container> running = engine.containers("status=running");
         if (engine.isLocal()) {
             Optional<Container> named =
-                    running.stream()
-                            .filter(
-                                    one ->
-                                            !one.usesHostNetwork()
-                                                    && one.hosts().contains(server.host()))
-                            .findFirst();
+                    running.stream().filter(one -> one.isReachedAs(server.host())).findFirst();
             if (named.isPresent() || !isThisMachine(server.host())) {
                 return named;
             }
@@ -170,21 +165,11 @@ public record DockerInit(
                                                 && HOME.equals(one.variables().get("BASE_DIR")))
                         .toList();
         String port = Integer.toString(server.port());
-        return running.stream()
-                .filter(one -> publishedAs(one, server.port()).isPresent())
-                .findFirst()
-                .or(
-                        () ->
-                                onHost.stream()
-                                        .filter(
-                                                one ->
-                                                        onHost.size() == 1
-                                                                || one.variables()
-                                                                        .getOrDefault(
-                                                                                "NACOS_APPLICATION_PORT",
-                                                                                "8848")
-                                                                        .equals(port))
-                                        .findFirst());
+        return Stream.concat(
+                        running.stream().filter(one -> publishedAs(one, server.port()).isPresent()),
+                        onHost.stream()
+                                .filter(one -> onHost.size() == 1 || one.nacosPort().equals(port)))
+                .findFirst();
     }
 
     private static boolean isThisMachine(String host) throws IOException {
@@ -205,12 +190,8 @@ public record DockerInit(
                 .filter(
                         port ->
                                 port.getValue()
-                                        .valueStream()
-                                        .anyMatch(
-                                                binding ->
-                                                        binding.path("HostPort")
-                                                                .asString("")
-                                                                .equals("" + outside)))
+                                        .findValuesAsString("HostPort")
+                                        .contains("" + outside))
                 .map(port -> Integer.parseInt(port.getKey().replaceFirst("/.*", "")))
                 .findFirst();
     }

@@ -154,7 +154,7 @@ public final class DockerPlatform extends EnginePlatform {
         for (String network : definition.networks().keySet()) {
             if (engine(request.address())
                     .container(definition.name())
-                    .filter(one -> one.json().at("/NetworkSettings/Networks").has(network))
+                    .filter(one -> one.networks().has(network))
                     .isEmpty()) {
                 execute(request, definition.connectCommand(network), Input.NONE);
             }
@@ -207,14 +207,8 @@ public final class DockerPlatform extends EnginePlatform {
     private void createMember(Request request)
             throws IOException, StepFailedException, InterruptedException {
         String address = request.address();
-        Map<String, String> variables = new HashMap<>(settings(address).member());
-        variables.put("CATAMARAN_ADDRESS", address);
+        Map<String, String> variables = settings(address).memberAt(address, file.companion());
         variables.put(ProcessSettings.VARIABLE, SAVED_SETTINGS);
-        file.companion()
-                .ifPresent(
-                        one ->
-                                variables.put(
-                                        "CATAMARAN_CONFIG_UPSTREAM", "http://" + one.address()));
         ContainerDefinition member = original(address).successor(docker.image(), variables);
         create(request, member);
         execute(

@@ -202,36 +202,26 @@ final class RunOptions {
                 text(container.json(), "HostConfig/NetworkMode")
                         .replaceFirst("^default$", "bridge");
         Map<String, List<String>> others = new TreeMap<>();
-        container
-                .json()
-                .at("/NetworkSettings/Networks")
-                .forEachEntry(
-                        (name, network) -> {
-                            boolean isFirst =
-                                    name.equals(first)
-                                            || (first.length() >= 12
-                                                    && text(network, "NetworkID")
-                                                            .startsWith(first));
-                            RunOptions own = isFirst ? this : new RunOptions();
-                            own.add("ip", text(network, "IPAMConfig/IPv4Address"));
-                            own.add("ip6", text(network, "IPAMConfig/IPv6Address"));
-                            network.path("Links").forEach(link -> own.add("link", link.asString()));
-                            network.path("Aliases")
-                                    .valueStream()
-                                    .map(JsonNode::asString)
-                                    .filter(
-                                            alias ->
-                                                    alias.length() != 12
-                                                            || !container.id().startsWith(alias))
-                                    .forEach(
-                                            alias ->
-                                                    own.add(
-                                                            isFirst ? "network-alias" : "alias",
-                                                            alias));
-                            if (!isFirst) {
-                                others.put(name, own.options);
-                            }
-                        });
+        for (Map.Entry<String, JsonNode> entry : container.networks().properties()) {
+            String name = entry.getKey();
+            JsonNode network = entry.getValue();
+            boolean isFirst =
+                    name.equals(first)
+                            || (first.length() >= 12
+                                    && text(network, "NetworkID").startsWith(first));
+            RunOptions own = isFirst ? this : new RunOptions();
+            own.add("ip", text(network, "IPAMConfig/IPv4Address"));
+            own.add("ip6", text(network, "IPAMConfig/IPv6Address"));
+            network.path("Links").forEach(link -> own.add("link", link.asString()));
+            network.path("Aliases")
+                    .valueStream()
+                    .map(JsonNode::asString)
+                    .filter(alias -> alias.length() != 12 || !container.id().startsWith(alias))
+                    .forEach(alias -> own.add(isFirst ? "network-alias" : "alias", alias));
+            if (!isFirst) {
+                others.put(name, own.options);
+            }
+        }
         return others;
     }
 

@@ -2,13 +2,13 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.home.HomeCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,11 +95,7 @@ record Bundle(SortedMap<String, Path> files) {
                 archive.transferTo(out);
             }
         } finally {
-            try (Stream<Path> tree = Files.walk(links)) {
-                for (Path link : tree.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(link);
-                }
-            }
+            HomeCopy.remove(links);
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
@@ -78,18 +77,5 @@ record HostAction(List<String> command, byte[] script) {
     Output run(ProgramRunner programs, Input input, Duration limit)
             throws IOException, InterruptedException {
         return programs.askWithin(command, followedBy(input), limit);
-    }
-
-    /**
-     * Tries once more after a failed connection. More attempts with a wrong login could lock it.
-     */
-    Output runWithRetry(ProgramRunner programs, Input input, Duration limit)
-            throws IOException, InterruptedException {
-        Output output = run(programs, input, limit);
-        if (output.exitCode() != Ssh.NOT_CONNECTED) {
-            return output;
-        }
-        Ticker.SYSTEM.pause(Duration.ofSeconds(1));
-        return run(programs, input, limit);
     }
 }

@@ -128,9 +128,8 @@ final class HostFindings {
                     "remove that dependency and run systemctl daemon-reload, or add --accept"
                             + " dependent-unit");
         }
-        return all.findings.stream()
-                .filter(finding -> !accepted.contains(finding.check()))
-                .toList();
+        all.findings.removeIf(finding -> accepted.contains(finding.check()));
+        return all.findings;
     }
 
     /** What the running server has and the next one would lose, unless the operator accepts it. */

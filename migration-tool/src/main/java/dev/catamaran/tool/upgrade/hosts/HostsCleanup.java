@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Lists and removes what an upgrade has left on hosts. */
 record HostsCleanup(List<RemoteHost> nodes) implements Cleanup {
@@ -41,14 +40,11 @@ record HostsCleanup(List<RemoteHost> nodes) implements Cleanup {
             throws IOException, InterruptedException {
         for (RemoteHost node : nodes()) {
             log.accept("cleaning up " + node.host().address());
-            ask(
-                    node,
-                    Stream.concat(
-                                    Stream.of("remove-leftovers"),
-                                    chosen.stream()
-                                            .filter(one -> one.node().equals(node.host().address()))
-                                            .map(Leftover::path))
-                            .toList());
+            List<String> action = new ArrayList<>(List.of("remove-leftovers"));
+            chosen.stream()
+                    .filter(one -> one.node().equals(node.host().address()))
+                    .forEach(one -> action.add(one.path()));
+            ask(node, action);
         }
     }
 

@@ -273,7 +273,7 @@ public final class HostsPlatform implements ServerControl {
                         file.addresses().stream().map(this::at).toList(),
                         archive(),
                         file.via().stream().map(context.directory()::resolve).toList(),
-                        !context.trial().admin().isNone(),
+                        context.hasLogin(),
                         accepted,
                         context.log())
                 .run(cluster, instances);

@@ -65,10 +65,8 @@ final class PortsCheck {
 
     /** Firewall rules by source can let the nodes through, and not the driver. */
     private static Optional<Finding> companionUnreachable(RemoteHost node) {
-        return node.file()
-                .companion()
-                .filter(one -> node.hasCompanion())
-                .flatMap(one -> Member.parse(one.address()))
+        return node.companion()
+                .flatMap(Member::parse)
                 .filter(companion -> !PortProbe.connects(companion, companion.port()))
                 .map(
                         companion ->
@@ -85,11 +83,7 @@ final class PortsCheck {
         for (RemoteHost node : nodes) {
             String option = node.equals(self) ? "--self=" : "--peer=";
             action.add(option + node.host().address());
-            node.file()
-                    .companion()
-                    .filter(one -> node.hasCompanion())
-                    .map(Node::address)
-                    .ifPresent(companion -> action.add(option + companion));
+            node.companion().ifPresent(companion -> action.add(option + companion));
         }
         return action;
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
@@ -12,8 +13,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -43,8 +46,21 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     }
 
     Output ask(String... action) throws IOException, InterruptedException {
-        return call(List.of(action))
-                .runWithRetry(programs, CommandProcess.Input.NONE, file.times().command());
+        return ask(List.of(action), CommandProcess.Input.NONE);
+    }
+
+    /**
+     * Tries once more after a failed connection. More attempts with a wrong login could lock it.
+     */
+    private Output ask(List<String> action, CommandProcess.Input input)
+            throws IOException, InterruptedException {
+        HostAction call = call(action);
+        Output output = call.run(programs, input, file.times().command());
+        if (output.exitCode() != Ssh.NOT_CONNECTED) {
+            return output;
+        }
+        Ticker.SYSTEM.pause(Duration.ofSeconds(1));
+        return call.run(programs, input, file.times().command());
     }
 
     /**
@@ -52,11 +68,9 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
      */
     String saveSecretSeed(String seed, boolean replace) throws IOException, InterruptedException {
         Output output =
-                call(List.of("secret-seed", replace ? "replace" : "keep"))
-                        .runWithRetry(
-                                programs,
-                                out -> out.write((seed + "\n").getBytes(StandardCharsets.UTF_8)),
-                                file.times().command());
+                ask(
+                        List.of("secret-seed", replace ? "replace" : "keep"),
+                        out -> out.write((seed + "\n").getBytes(StandardCharsets.UTF_8)));
         String saved = Facts.parse(output.out()).text("seed");
         if (output.exitCode() != 0 || saved.isEmpty()) {
             throw new IOException(
@@ -69,11 +83,15 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         return file.nodes().size() == 1;
     }
 
-    boolean hasCompanion() {
+    /** The companion's address, if it runs on this node. */
+    Optional<String> companion() {
         return file.companion()
-                .flatMap(companion -> file.hosts().orElseThrow().at(companion.address()))
-                .filter(host::equals)
-                .isPresent();
+                .map(Node::address)
+                .filter(at -> file.hosts().orElseThrow().at(at).equals(Optional.of(host)));
+    }
+
+    boolean hasCompanion() {
+        return companion().isPresent();
     }
 
     /** Copies what the node lacks, and leaves alone what a server there uses. */
@@ -126,9 +144,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
             String folder)
             throws IOException, InterruptedException {
         log.accept("  copying %s to %s:%s".formatted(what, host.ssh(), folder));
-        Output output =
-                call(List.of("install-" + what, stamp, folder))
-                        .runWithRetry(programs, archive, file.times().command());
+        Output output = ask(List.of("install-" + what, stamp, folder), archive);
         if (output.exitCode() != 0) {
             throw new IOException(
                     "%s cannot be installed there: %s".formatted(what, output.error()));

@@ -4,6 +4,7 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.platform.TrialClient;
 import java.io.IOException;
@@ -132,13 +133,16 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         }
     }
 
+    /** A shell in one of the Nacos images that a probe was made with. */
+    ContainerShell shell(Pod probe, List<String> images, String image) {
+        return api.shell(probe.name(), "nacos-" + images.indexOf(image));
+    }
+
     ReleaseImages releases(Pod probe, List<String> images)
             throws IOException, InterruptedException {
         Map<String, String> releases = new LinkedHashMap<>();
         for (String image : images) {
-            releases.put(
-                    image,
-                    api.shell(probe.name(), "nacos-" + images.indexOf(image)).nacosVersion());
+            releases.put(image, shell(probe, images, image).nacosVersion());
         }
         return new ReleaseImages(releases);
     }

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,7 +38,6 @@ final class KubernetesCheck {
     private final PlatformContext context;
     private final UpgradeFile file;
     private final Kubernetes target;
-    private final Consumer<String> log;
     private final String salt = UUID.randomUUID().toString();
     private final List<Finding> findings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -53,11 +51,10 @@ final class KubernetesCheck {
         this.context = context;
         this.file = context.file();
         this.target = file.deployment(Kubernetes.class).orElseThrow();
-        this.log = context.log();
     }
 
     /** Checks everything. */
-    CheckResult run(ClusterState cluster, boolean hasLogin, Set<String> accepted)
+    CheckResult run(ClusterState cluster, Set<String> accepted)
             throws IOException, InterruptedException {
         Workload workload = new Workload(operatorsStatefulSet(), target.container());
         // a saved workload has its variables and edits already
@@ -67,7 +64,7 @@ final class KubernetesCheck {
         Map<String, String> variables = Map.of();
         if (isLive
                 && !workload.nacos().isMissingNode()
-                && api.find(Kind.POD, first).map(Pod::new).filter(Pod::isRunning).isPresent()) {
+                && api.findPod(first).filter(Pod::isRunning).isPresent()) {
             variables =
                     Workload.parseVariables(
                             api.shell(first, target.container()).text(Workload.PRINT_VARIABLES));
@@ -86,7 +83,7 @@ final class KubernetesCheck {
         List<String> old =
                 staged ? cluster.running(Software.NACOS_1) : ofOperatorsTemplate(workload);
         for (String address : old) {
-            log.accept("  checking " + address);
+            context.log().accept("  checking " + address);
             node(address, new PodData(api, workspace, workload), accepted);
         }
         NextPodsCheck next = new NextPodsCheck(api, waiter, context, workload, machines);
@@ -114,23 +111,13 @@ final class KubernetesCheck {
             next.admission(settings.values().iterator().next(), oldPods);
         }
         // nor may a reading of servers that the driver has put there
+        Optional<String> release = images.map(ReleaseImages::target);
         boolean ahead =
-                images.filter(
-                                read ->
-                                        old.stream()
-                                                .allMatch(
-                                                        address ->
-                                                                cluster.node(address)
-                                                                        .runsBefore(read.target())))
-                        .isPresent();
+                release.isPresent()
+                        && old.stream().allMatch(at -> cluster.node(at).runsBefore(release.get()));
+        boolean toNacos3 = release.filter(cluster::awaitsFirstNacos3).isPresent();
         CheckResult judged =
-                ContainerSettings.judge(
-                        settings,
-                        hasLogin,
-                        images.map(ReleaseImages::target)
-                                .filter(cluster::awaitsFirstNacos3)
-                                .isPresent(),
-                        accepted);
+                ContainerSettings.judge(settings, context.hasLogin(), toNacos3, accepted);
         if (sound && ahead && findings.isEmpty() && next.result().findings().isEmpty()) {
             next.claim(oldPods);
         }
@@ -143,19 +130,11 @@ final class KubernetesCheck {
             workspace.saved().saveLocales(next.locales());
             workspace.saveStatefulSet(next.templates().workload().json());
 
-            Optional<String> seed =
-                    workspace.saved().secretSeed(cluster.awaitsFirstNacos3(releases.target()));
+            Optional<String> seed = workspace.saved().secretSeed(toNacos3);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
-                ContainerSettings saved =
-                        workspace
-                                .saved()
-                                .forImage(
-                                        node.getValue()
-                                                .forRelease(
-                                                        releases.target(),
-                                                        seed,
-                                                        workload.mountPaths()),
-                                        target.nacos2Image());
+                ContainerSettings later =
+                        node.getValue().forRelease(releases.target(), seed, workload.mountPaths());
+                ContainerSettings saved = workspace.saved().forImage(later, target.nacos2Image());
                 saved.mountedFilesNote(workload.mountPaths()).ifPresent(notes::add);
                 workspace.saved().save(Kubernetes.pod(node.getKey()), saved);
             }
@@ -172,7 +151,7 @@ final class KubernetesCheck {
             throws IOException, InterruptedException {
         List<String> addresses = new ArrayList<>();
         for (String address : file.addresses()) {
-            Optional<Pod> pod = api.find(Kind.POD, Kubernetes.pod(address)).map(Pod::new);
+            Optional<Pod> pod = api.findPod(Kubernetes.pod(address));
             pod.map(Pod::node).filter(machine -> !machine.isEmpty()).ifPresent(machines::add);
             if (pod.map(one -> one.isOf(workload.template())).orElse(true)) {
                 addresses.add(address);
@@ -236,11 +215,7 @@ final class KubernetesCheck {
 
     private void node(String address, PodData data, Set<String> accepted)
             throws IOException, InterruptedException {
-        Pod pod =
-                api.find(Kind.POD, Kubernetes.pod(address))
-                        .map(Pod::new)
-                        .filter(Pod::isRunning)
-                        .orElse(null);
+        Pod pod = api.findPod(Kubernetes.pod(address)).filter(Pod::isRunning).orElse(null);
         if (pod == null) {
             add(
                     address,
@@ -291,11 +266,7 @@ final class KubernetesCheck {
                     "replace the pods that predate a change of their settings, one at a time");
         }
         try {
-            set.tryTemplate(
-                    (file.hasMembers()
-                                    ? templates.transitional(Map.of("any", first), "any")
-                                    : templates.idle())
-                            .template());
+            set.tryTemplate(templates.interim(first, file.hasMembers()).template());
             set.tryTemplate(templates.nacos2(first).template());
         } catch (IOException e) {
             add(

@@ -141,20 +141,15 @@ public record KubernetesInit(
     /** The container with variables of the Nacos image; else the first. */
     static String nacosContainer(JsonNode set) {
         List<JsonNode> containers = Json.list(set, "/spec/template/spec/containers");
-        return Json.text(
-                containers.stream()
-                        .filter(
-                                one ->
-                                        Json.text(one, "/image").contains("nacos-server")
-                                                || Json.list(one, "/env").stream()
-                                                        .anyMatch(
-                                                                entry ->
-                                                                        Json.text(entry, "/name")
-                                                                                .matches(
-                                                                                        "NACOS_SERVERS|PREFER_HOST_MODE")))
-                        .findFirst()
-                        .orElse(containers.get(0)),
-                "/name");
+        Optional<JsonNode> nacos = containers.stream().filter(KubernetesInit::isNacos).findFirst();
+        return Json.text(nacos.orElse(containers.get(0)), "/name");
+    }
+
+    private static boolean isNacos(JsonNode container) {
+        return Json.text(container, "/image").contains("nacos-server")
+                || Json.list(container, "/env").stream()
+                        .map(entry -> Json.text(entry, "/name"))
+                        .anyMatch(name -> name.matches("NACOS_SERVERS|PREFER_HOST_MODE"));
     }
 
     /** The addresses of a {@code cluster.conf}, which must name each pod once. */

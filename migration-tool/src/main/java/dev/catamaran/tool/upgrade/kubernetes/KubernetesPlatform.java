@@ -96,9 +96,7 @@ public final class KubernetesPlatform implements ServerControl {
         }
         try {
             Optional<Pod> pod =
-                    api().find(Kind.POD, Kubernetes.pod(address))
-                            .map(Pod::new)
-                            .filter(one -> !one.ip().isEmpty());
+                    api().findPod(Kubernetes.pod(address)).filter(one -> !one.ip().isEmpty());
             return Optional.of(
                     InetAddress.getByName(
                             pod.orElseThrow(() -> new IOException("the pod has no address")).ip()));
@@ -178,8 +176,7 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
             throws IOException, InterruptedException {
-        return new KubernetesCheck(api(), workspace, context)
-                .run(cluster, !context.trial().admin().isNone(), accepted);
+        return new KubernetesCheck(api(), workspace, context).run(cluster, accepted);
     }
 
     private static String pod(Request request) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -154,36 +155,30 @@ final class NextPodsCheck {
         for (String machine : machines) {
             context.log().accept("  pulling the images to " + machine);
             Optional<ReleaseImages> known = releases;
-            releases =
-                    helpers.withProbe(
-                            templates().probe(machine, images),
-                            probe -> {
-                                // old runtimes block a system call that this Java needs
-                                api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
-                                if (runsOtherImage(old, probe, own)) {
-                                    add(
-                                            "floating-image",
-                                            "%s is another image on %s than the one that runs, which has no digest"
-                                                    .formatted(probe.image(own), machine),
-                                            "give the running image that tag again");
-                                }
-                                if (known.isPresent()) {
-                                    return known;
-                                }
-                                imageVariables =
-                                        Workload.parseVariables(
-                                                api.shell(probe.name(), own)
-                                                        .text(Workload.PRINT_VARIABLES));
-                                for (String image : images) {
-                                    locales.put(
-                                            image,
-                                            api.shell(
-                                                            probe.name(),
-                                                            "nacos-" + images.indexOf(image))
-                                                    .utf8Locale());
-                                }
-                                return Optional.of(helpers.releases(probe, images));
-                            });
+            HelperPods.ProbeReader<Optional<ReleaseImages>> reader =
+                    probe -> {
+                        // old runtimes block a system call that this Java needs
+                        api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
+                        if (runsOtherImage(old, probe, own)) {
+                            add(
+                                    "floating-image",
+                                    "%s is another image on %s than the one that runs, which has no digest"
+                                            .formatted(probe.image(own), machine),
+                                    "give the running image that tag again");
+                        }
+                        if (known.isPresent()) {
+                            return known;
+                        }
+                        imageVariables =
+                                Workload.parseVariables(
+                                        api.shell(probe.name(), own)
+                                                .text(Workload.PRINT_VARIABLES));
+                        for (String image : images) {
+                            locales.put(image, helpers.shell(probe, images, image).utf8Locale());
+                        }
+                        return Optional.of(helpers.releases(probe, images));
+                    };
+            releases = helpers.withProbe(templates().probe(machine, images), reader);
             ReleaseImages.require(releases.orElseThrow().target(), context.file().way());
         }
         return releases;
@@ -205,33 +200,25 @@ final class NextPodsCheck {
             throws IOException, InterruptedException {
         PodTemplates templates = templates();
         boolean hasMembers = context.file().hasMembers();
-        JsonNode interim =
-                admitted(
-                        hasMembers
-                                ? templates.transitional(Map.of("any", settings), "any")
-                                : templates.idle());
+        JsonNode interim = admitted(templates.interim(settings, hasMembers));
         JsonNode helper =
                 admitted(templates.helper(templates.names().trial(), settings.trial(), settings));
         PodTemplates.WithSecret last = templates.nacos2(settings);
         admitted(last);
         boolean addsCompanion =
                 hasMembers && api.find(Kind.POD, templates.names().companionPod()).isEmpty();
-        findings.addAll(
-                QuotaRoom.shortages(
-                        quotas,
-                        resource -> {
-                            double one = QuotaRoom.use(helper, resource);
-                            double growth =
-                                    old.stream()
-                                            .mapToDouble(
-                                                    pod ->
-                                                            QuotaRoom.use(interim, resource)
-                                                                    - QuotaRoom.use(
-                                                                            pod.json(), resource))
-                                            .sum();
-                            // the trial has ended before the first replacement
-                            return (addsCompanion ? one : 0) + Math.max(one, growth);
-                        }));
+        ToDoubleFunction<String> need =
+                resource -> {
+                    double one = QuotaRoom.use(helper, resource);
+                    double each = QuotaRoom.use(interim, resource);
+                    double growth =
+                            old.stream()
+                                    .mapToDouble(pod -> each - QuotaRoom.use(pod.json(), resource))
+                                    .sum();
+                    // the trial has ended before the first replacement
+                    return (addsCompanion ? one : 0) + Math.max(one, growth);
+                };
+        findings.addAll(QuotaRoom.shortages(quotas, need));
         List<String> replaced =
                 last.secret().keySet().stream()
                         .filter(name -> !name.endsWith("_PARAM"))

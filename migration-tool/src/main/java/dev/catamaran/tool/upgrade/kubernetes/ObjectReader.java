@@ -22,6 +22,10 @@ interface ObjectReader {
                         () -> new IOException("there is no %s %s".formatted(kind.title, name)));
     }
 
+    default Optional<Pod> findPod(String name) throws IOException, InterruptedException {
+        return find(Kind.POD, name).map(Pod::new);
+    }
+
     default List<JsonNode> list(Kind kind) throws IOException, InterruptedException {
         return Json.list(get(kind, ""), "/items");
     }

@@ -30,7 +30,7 @@ record Pod(JsonNode json) {
      * The {@link PodTemplates#DIGEST digest} of the driver's template; empty for the operator's.
      */
     String digest() {
-        return json.at("/metadata/annotations").path(PodTemplates.DIGEST).asString("");
+        return PodTemplates.digest(json);
     }
 
     /** Whether it has a container for Nacos 1.x and one for a member. */

@@ -80,7 +80,7 @@ final class PodControl {
     List<Pod> all() throws IOException, InterruptedException {
         List<Pod> pods = new ArrayList<>();
         for (String address : templates().addresses()) {
-            api.find(Kind.POD, Kubernetes.pod(address)).map(Pod::new).ifPresent(pods::add);
+            api.findPod(Kubernetes.pod(address)).ifPresent(pods::add);
         }
         return pods;
     }
@@ -112,7 +112,7 @@ final class PodControl {
      *
      * @param renew see {@link #stopped}
      */
-    Pod stop(String name, boolean renew) throws IOException, InterruptedException {
+    void stop(String name, boolean renew) throws IOException, InterruptedException {
         set.choose(name, ChosenServer.NONE);
         Pod pod =
                 waiter.forPod(name, one -> !one.isDeleted() && (one.isNacos2() || one.isRunning()));
@@ -130,7 +130,7 @@ final class PodControl {
             log.accept("  waiting until Nacos takes the stopped server for down");
             pauseUntil(began + refusalTime(templates().addresses().size()).toMillis());
         }
-        return stopped(name, renew);
+        stopped(name, renew);
     }
 
     /** Stops a member, unless its pod was deleted after FINALIZED and is Nacos 2.x already. */
@@ -341,12 +341,8 @@ final class PodControl {
     private boolean othersRunNacos1(String pod) throws IOException, InterruptedException {
         JsonNode choices = api.get(Kind.CONFIG_MAP, templates().names().servers()).path("data");
         return choices.properties().stream()
-                .anyMatch(
-                        one ->
-                                !one.getKey().equals(pod)
-                                        && one.getValue()
-                                                .asString()
-                                                .equals(ChosenServer.NACOS1.key()));
+                .filter(one -> !one.getKey().equals(pod))
+                .anyMatch(one -> one.getValue().asString().equals(ChosenServer.NACOS1.key()));
     }
 
     /** Pauses or resumes peer-finder in the operator's pods. */

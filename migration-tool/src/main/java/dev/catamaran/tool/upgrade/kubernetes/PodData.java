@@ -97,12 +97,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
                 Files.exists(workspace.stoppedData(pod))
                         ? workspace.stoppedData(pod)
                         : workspace.runningData(pod);
-        api.exec(
-                pod,
-                PodTemplates.MEMBER,
-                UNPACK,
-                Optional.of(copy),
-                OutputStream.nullOutputStream());
+        unpack(pod, PodTemplates.MEMBER, UNPACK, copy);
     }
 
     /**
@@ -165,24 +160,23 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
         if (!WorkloadEdits.hasAddedClaim(workload.template()) || Files.notExists(backup)) {
             return;
         }
-        OutputStream none = OutputStream.nullOutputStream();
-        api.exec(
-                pod,
-                workload.container(),
-                Bash.script("container/fill-volume.sh", "-z"),
-                Optional.of(backup),
-                none);
+
+        unpack(pod, workload.container(), Bash.script("container/fill-volume.sh", "-z"), backup);
         Path changes = workspace.changedData(pod);
         if (!Files.notExists(changes)) {
-            api.exec(
+            unpack(
                     pod,
                     workload.container(),
                     "cd " + DATA + " && tar -x -f - && sync -f .",
-                    Optional.of(changes),
-                    none);
+                    changes);
         }
         Files.delete(backup);
         DurableFiles.sync(backup.resolveSibling("."));
+    }
+
+    private void unpack(String pod, String container, String script, Path archive)
+            throws IOException, InterruptedException {
+        api.exec(pod, container, script, Optional.of(archive), OutputStream.nullOutputStream());
     }
 
     private boolean hasData(String pod) throws IOException, InterruptedException {

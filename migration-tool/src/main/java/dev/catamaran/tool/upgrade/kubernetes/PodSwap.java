@@ -129,7 +129,7 @@ record PodSwap(
                         .until(
                                 "the Deployment to end its pod",
                                 () ->
-                                        set.api().find(Kind.POD, pod.name()).map(Pod::new).stream()
+                                        set.api().findPod(pod.name()).stream()
                                                         .allMatch(Pod::isDeleted)
                                                 ? ""
                                                 : "it has not been deleted");

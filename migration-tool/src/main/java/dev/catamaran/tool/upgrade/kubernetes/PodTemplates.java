@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -136,6 +137,11 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         return stamped(template, secret);
     }
 
+    /** For dry runs: the template that comes between the operator's and the target's. */
+    WithSecret interim(ContainerSettings settings, boolean hasMembers) {
+        return hasMembers ? transitional(Map.of("any", settings), "any") : idle();
+    }
+
     /** The template that stays. */
     WithSecret nacos2(ContainerSettings settings) {
         return nacos(settings, target.nacos2Image(), names().nacos2());
@@ -222,21 +228,17 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                                 "volumeMounts",
                                 "securityContext")
                         .put("image", target.nacos2Image());
-        workload.mountAt(MountPoints.CONF)
-                .filter(mount -> !workload.volume(mount).has("hostPath"))
-                .ifPresent(
-                        mount -> {
-                            for (String file : MountPoints.CONF_FILES) {
-                                nacos.withArrayProperty("volumeMounts")
-                                        .addObject()
-                                        .put("name", Json.text(mount, "/name"))
-                                        .put("mountPath", MountPoints.CONF + "/" + file)
-                                        .put(
-                                                "subPath",
-                                                Path.of(Json.text(mount, "/subPath"), file)
-                                                        .toString());
-                            }
-                        });
+        Optional<JsonNode> conf = workload.mountAt(MountPoints.CONF);
+        if (conf.isPresent() && !workload.volume(conf.get()).has("hostPath")) {
+            JsonNode mount = conf.get();
+            for (String file : MountPoints.CONF_FILES) {
+                nacos.withArrayProperty("volumeMounts")
+                        .addObject()
+                        .put("name", Json.text(mount, "/name"))
+                        .put("mountPath", MountPoints.CONF + "/" + file)
+                        .put("subPath", Path.of(Json.text(mount, "/subPath"), file).toString());
+            }
+        }
         Json.remove(
                 nacos,
                 "volumeMounts",
@@ -307,20 +309,16 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         for (JsonNode init : workload.template().at("/spec/initContainers")) {
             List<JsonNode> own = volumesOf(init);
             if (own.stream().anyMatch(one -> one.has("emptyDir") && volumes.contains(one))
-                    && own.stream()
-                            .allMatch(
-                                    one ->
-                                            Stream.of(
-                                                            "emptyDir",
-                                                            "configMap",
-                                                            "secret",
-                                                            "projected")
-                                                    .anyMatch(one::has))) {
+                    && own.stream().allMatch(PodTemplates::isTransient)) {
                 template.withArray("/spec/initContainers").add(init);
                 volumes.addAll(own);
             }
         }
         template.withArray("/spec/volumes").addAll(volumes);
+    }
+
+    private static boolean isTransient(JsonNode volume) {
+        return Stream.of("emptyDir", "configMap", "secret", "projected").anyMatch(volume::has);
     }
 
     private List<JsonNode> volumesOf(JsonNode container) {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -29,26 +30,22 @@ final class QuotaRoom {
             if (quota.path("spec").has("scopes") || quota.path("spec").has("scopeSelector")) {
                 continue;
             }
-            quota.at("/status/hard")
-                    .forEachEntry(
-                            (resource, hard) -> {
-                                double more = need.applyAsDouble(resource);
-                                double total =
-                                        amount(quota.at("/status/used").path(resource)) + more;
-                                if (more > 0 && total > amount(hard) + 1e-6) {
-                                    findings.add(
-                                            new Finding(
-                                                    "",
-                                                    "quota",
-                                                    "the ResourceQuota %s allows %s of %s, so a pod of the upgrade could not be made"
-                                                            .formatted(
-                                                                    Json.name(quota),
-                                                                    hard.asString(),
-                                                                    resource),
-                                                    "raise it to %s until the upgrade has ended"
-                                                            .formatted(text(resource, total))));
-                                }
-                            });
+            for (Map.Entry<String, JsonNode> limit : quota.at("/status/hard").properties()) {
+                String resource = limit.getKey();
+                JsonNode hard = limit.getValue();
+                double more = need.applyAsDouble(resource);
+                double total = amount(quota.at("/status/used").path(resource)) + more;
+                if (more > 0 && total > amount(hard) + 1e-6) {
+                    findings.add(
+                            new Finding(
+                                    "",
+                                    "quota",
+                                    "the ResourceQuota %s allows %s of %s, so a pod of the upgrade could not be made"
+                                            .formatted(Json.name(quota), hard.asString(), resource),
+                                    "raise it to %s until the upgrade has ended"
+                                            .formatted(text(resource, total))));
+                }
+            }
         }
         return findings;
     }

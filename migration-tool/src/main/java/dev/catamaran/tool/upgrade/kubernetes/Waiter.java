@@ -35,7 +35,7 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
         until(
                 "the pod " + name,
                 () -> {
-                    Optional<Pod> pod = objects.find(Kind.POD, name).map(Pod::new);
+                    Optional<Pod> pod = objects.findPod(name);
                     if (pod.isEmpty()) {
                         return "it does not exist; see kubectl describe statefulset";
                     }

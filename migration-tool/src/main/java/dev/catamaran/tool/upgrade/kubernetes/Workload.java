@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -137,7 +136,7 @@ record Workload(JsonNode json, String container) {
 
     boolean isClaim(JsonNode mount) {
         String volume = Json.text(mount, "/name");
-        return Json.named(template().at("/spec/volumes"), volume).has("persistentVolumeClaim")
+        return volume(mount).has("persistentVolumeClaim")
                 || Json.list(json, "/spec/volumeClaimTemplates").stream()
                         .anyMatch(claim -> Json.name(claim).equals(volume));
     }
@@ -222,17 +221,11 @@ record Workload(JsonNode json, String container) {
         List<JsonNode> ports = Json.list(service, "/spec/ports");
         List<Integer> targets = ports.stream().map(this::target).toList();
         if (targets.contains(httpPort) && !targets.contains(consolePort)) {
-            int free =
-                    IntStream.iterate(consolePort, port -> port + 1)
-                            .filter(
-                                    port ->
-                                            ports.stream()
-                                                    .noneMatch(
-                                                            one ->
-                                                                    one.path("port").asInt()
-                                                                            == port))
-                            .findFirst()
-                            .orElseThrow();
+            List<Integer> taken = ports.stream().map(one -> one.path("port").asInt()).toList();
+            int free = consolePort;
+            while (taken.contains(free)) {
+                free++;
+            }
             patch.add(
                     add(
                             "/spec/ports/-",

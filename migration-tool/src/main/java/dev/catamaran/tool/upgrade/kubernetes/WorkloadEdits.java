@@ -4,7 +4,6 @@ import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,14 +30,10 @@ final class WorkloadEdits {
         live.set(DECLARED, declaredSpec(saved));
     }
 
-    private static Workload edit(Workload workload, Consumer<Workload> change) {
-        Workload copy =
-                new Workload(
-                        ((ObjectNode) workload.json().deepCopy())
-                                .set(DECLARED, declaredSpec(workload)),
-                        workload.container());
-        change.accept(copy);
-        return copy;
+    private static Workload editableCopy(Workload workload) {
+        return new Workload(
+                ((ObjectNode) workload.json().deepCopy()).set(DECLARED, declaredSpec(workload)),
+                workload.container());
     }
 
     /**
@@ -48,59 +43,44 @@ final class WorkloadEdits {
     static Workload withPinnedImage(Workload workload, Pod running) {
         String id = running.imageId(workload.container());
         String repository = Json.text(workload.nacos(), "/image").replaceAll(".*/|:latest$", "");
-        return edit(
-                workload,
-                copy -> {
-                    ObjectNode nacos =
-                            ((ObjectNode) copy.nacos()).put("imagePullPolicy", "IfNotPresent");
-                    if (id.contains(repository + "@")) {
-                        nacos.put("image", id);
-                    }
-                });
+        Workload copy = editableCopy(workload);
+        ObjectNode nacos = ((ObjectNode) copy.nacos()).put("imagePullPolicy", "IfNotPresent");
+        if (id.contains(repository + "@")) {
+            nacos.put("image", id);
+        }
+        return copy;
     }
 
     /** The pod of a StatefulSet keeps its host name anyway. */
     static Workload withIdentity(Workload workload, Pod running, RaftIdentity identity) {
-        return edit(
-                workload,
-                copy -> {
-                    identity.variables()
-                            .forEach(
-                                    (name, value) ->
-                                            PodTemplates.setVariable(
-                                                    (ObjectNode) copy.nacos(), name, value));
-                    if (identity.ip().isEmpty() && copy.kind() == Kind.DEPLOYMENT) {
-                        copy.template()
-                                .withObject("/spec")
-                                .put(
-                                        "hostname",
-                                        running.json()
-                                                .at("/spec/hostname")
-                                                .asString(running.name()));
-                    }
-                });
+        Workload copy = editableCopy(workload);
+        identity.variables()
+                .forEach(
+                        (name, value) ->
+                                PodTemplates.setVariable((ObjectNode) copy.nacos(), name, value));
+        if (identity.ip().isEmpty() && copy.kind() == Kind.DEPLOYMENT) {
+            copy.template()
+                    .withObject("/spec")
+                    .put("hostname", running.json().at("/spec/hostname").asString(running.name()));
+        }
+        return copy;
     }
 
     /** Uses the images that these nodes have already. */
     static Workload withLocalImages(Workload workload, Set<String> nodes) {
-        return edit(
-                workload,
-                copy -> {
-                    Workload.containers(copy.template()).stream()
-                            .filter(WorkloadEdits::pullsAlways)
-                            .forEach(
-                                    one ->
-                                            ((ObjectNode) one)
-                                                    .put("imagePullPolicy", "IfNotPresent"));
-                    for (String node : nodes) {
-                        copy.template()
-                                .withArray(
-                                        "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution")
-                                .addObject()
-                                .put("weight", 100)
-                                .set("preference", term(node));
-                    }
-                });
+        Workload copy = editableCopy(workload);
+        Workload.containers(copy.template()).stream()
+                .filter(WorkloadEdits::pullsAlways)
+                .forEach(one -> ((ObjectNode) one).put("imagePullPolicy", "IfNotPresent"));
+        for (String node : nodes) {
+            copy.template()
+                    .withArray(
+                            "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution")
+                    .addObject()
+                    .put("weight", 100)
+                    .set("preference", term(node));
+        }
+        return copy;
     }
 
     static boolean pullsAlways(JsonNode container) {
@@ -108,20 +88,18 @@ final class WorkloadEdits {
     }
 
     static Workload onNodes(Workload workload, Set<String> nodes) {
-        return edit(
-                workload,
-                copy -> {
-                    requireNodes(copy.template(), nodes);
-                    if (nodes.size() > 1) {
-                        // so the only node left for a pod is its own
-                        copy.template()
-                                .withArray(
-                                        "/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution")
-                                .addObject()
-                                .put("topologyKey", "kubernetes.io/hostname")
-                                .set("labelSelector", copy.json().at("/spec/selector"));
-                    }
-                });
+        Workload copy = editableCopy(workload);
+        requireNodes(copy.template(), nodes);
+        if (nodes.size() > 1) {
+            // so the only node left for a pod is its own
+            copy.template()
+                    .withArray(
+                            "/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution")
+                    .addObject()
+                    .put("topologyKey", "kubernetes.io/hostname")
+                    .set("labelSelector", copy.json().at("/spec/selector"));
+        }
+        return copy;
     }
 
     static void requireNodes(JsonNode template, Set<String> nodes) {
@@ -148,28 +126,21 @@ final class WorkloadEdits {
 
     /** Puts the data of a single server on a claim. */
     static Workload withClaim(Workload workload, String claim) {
-        return edit(
-                workload,
-                copy -> {
-                    ObjectNode nacos = (ObjectNode) copy.nacos();
-                    Json.remove(
-                            nacos,
-                            "volumeMounts",
-                            mount -> Workload.mountPath(mount).equals(Workload.DATA));
-                    PodTemplates.mount(
-                            (ObjectNode) copy.template(),
-                            nacos,
-                            Workload.DATA,
-                            ADDED_VOLUME,
-                            Map.of("persistentVolumeClaim", Map.of("claimName", claim)));
-                    if (copy.kind() == Kind.DEPLOYMENT) {
-                        // a rolling update would start a second server on the same files
-                        copy.json()
-                                .withObject("/spec")
-                                .putObject("strategy")
-                                .put("type", "Recreate");
-                    }
-                });
+        Workload copy = editableCopy(workload);
+        ObjectNode nacos = (ObjectNode) copy.nacos();
+        Json.remove(
+                nacos, "volumeMounts", mount -> Workload.mountPath(mount).equals(Workload.DATA));
+        PodTemplates.mount(
+                (ObjectNode) copy.template(),
+                nacos,
+                Workload.DATA,
+                ADDED_VOLUME,
+                Map.of("persistentVolumeClaim", Map.of("claimName", claim)));
+        if (copy.kind() == Kind.DEPLOYMENT) {
+            // a rolling update would start a second server on the same files
+            copy.json().withObject("/spec").putObject("strategy").put("type", "Recreate");
+        }
+        return copy;
     }
 
     static boolean hasAddedClaim(JsonNode podOrTemplate) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -105,17 +106,15 @@ final class ClusterSampler implements AutoCloseable {
         }
         for (Canary canary : canaries) {
             NodeReader node = readers.computeIfAbsent(nodes.get(canary.number() - 1), connect);
-            writes.compute(
-                    canary,
-                    (key, earlier) ->
-                            earlier != null && !earlier.isDone()
-                                    ? earlier
-                                    : threads.submit(
-                                            () -> {
-                                                new CanaryCalls(node.server(), node.kind(), canary)
-                                                        .write(value);
-                                                return value;
-                                            }));
+            Future<?> earlier = writes.get(canary);
+            if (earlier == null || earlier.isDone()) {
+                Callable<String> write =
+                        () -> {
+                            node.canary(canary).write(value);
+                            return value;
+                        };
+                writes.put(canary, threads.submit(write));
+            }
         }
         List<NodeReading> readings = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {

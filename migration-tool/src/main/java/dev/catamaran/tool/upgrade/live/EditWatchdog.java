@@ -81,15 +81,15 @@ public final class EditWatchdog {
                                         pace ->
                                                 pace.withDelay(Duration.ofSeconds(1))
                                                         .withMaxDuration(LIMIT)))
+                .stream()
+                .flatMap(Optional::stream)
                 .forEach(
-                        failure ->
-                                failure.ifPresent(
-                                        why ->
-                                                System.err.println(
-                                                        "warning: the driver has died, and Nacos"
-                                                                + " may delete weights and offline"
-                                                                + " flags: "
-                                                                + why)));
+                        why ->
+                                System.err.println(
+                                        "warning: the driver has died, and Nacos"
+                                                + " may delete weights and offline"
+                                                + " flags: "
+                                                + why));
     }
 
     /** Returns why it failed. A reading can fail while clients register again. */

@@ -241,27 +241,25 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void write(String address, Canary canary, String value) throws IOException {
-        run(address, node -> new CanaryCalls(node.server(), node.kind(), canary).write(value));
+        run(address, node -> node.canary(canary).write(value));
     }
 
     @Override
     public Optional<String> read(String address, Canary canary) throws IOException {
-        return at(address, node -> new CanaryCalls(node.server(), node.kind(), canary).read());
+        return at(address, node -> node.canary(canary).read());
     }
 
     @Override
     public void storeService(String address, Canary canary) throws IOException {
         // a reader's kind names only the API, which Nacos 1.x and 2.x share
         if (node(address).software() == Software.NACOS_1) {
-            run(
-                    address,
-                    node -> new CanaryCalls(node.server(), node.kind(), canary).storeService());
+            run(address, node -> node.canary(canary).storeService());
         }
     }
 
     @Override
     public void remove(String address, Canary canary) throws IOException {
-        new CanaryCalls(reader(address).server(), reader(address).kind(), canary).remove();
+        reader(address).canary(canary).remove();
     }
 
     @Override

@@ -62,17 +62,14 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
                     .forEach(beta -> beta.ifPresent(key -> items.put(key, "")));
         }
         Set<ContentKey.Type> unavailable = new HashSet<>();
-        client.namespaces()
-                .ids()
-                .ifPresentOrElse(
-                        ids ->
-                                ids.forEach(
-                                        id ->
-                                                items.put(
-                                                        new ContentKey(
-                                                                ContentKey.Type.NAMESPACE, id),
-                                                        "")),
-                        () -> unavailable.add(ContentKey.Type.NAMESPACE));
+        var namespaces = client.namespaces().ids();
+        if (namespaces.isEmpty()) {
+            unavailable.add(ContentKey.Type.NAMESPACE);
+        } else {
+            for (String id : namespaces.get()) {
+                items.put(new ContentKey(ContentKey.Type.NAMESPACE, id), "");
+            }
+        }
         for (ContentKey.Type type : AccountLists.FIELDS.keySet()) {
             new AccountLists(client.server(), client.kind())
                     .list(type)

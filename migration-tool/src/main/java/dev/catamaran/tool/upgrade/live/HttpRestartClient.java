@@ -80,10 +80,7 @@ record HttpRestartClient(
     public List<String> introducePeers(String address, List<String> peers) throws IOException {
         ClusterApi server = nodes.apply(address).cluster();
         List<String> unknown =
-                server
-                        .nodes()
-                        .orElseThrow(() -> new IOException(address + " tells no member list"))
-                        .stream()
+                nodes.apply(address).memberList(address).stream()
                         .filter(peer -> peer.version().isEmpty())
                         .map(ClusterApi.Node::address)
                         .filter(peers::contains)

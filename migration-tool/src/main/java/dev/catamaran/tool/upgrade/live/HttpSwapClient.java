@@ -171,12 +171,7 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
 
     @Override
     public String listedRelease(String address, String peer) throws IOException {
-        return nodes
-                .apply(address)
-                .cluster()
-                .nodes()
-                .orElseThrow(() -> new IOException(address + " tells no member list"))
-                .stream()
+        return nodes.apply(address).memberList(address).stream()
                 .filter(one -> one.address().equals(peer))
                 .flatMap(one -> one.version().stream())
                 .findFirst()

@@ -54,6 +54,8 @@ record JournalStore(
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final String PROGRESS = "progress.json";
+    private static final String BASELINE = "baseline.json";
+    private static final String EXPORT = "before.jsonl";
     private static final String FINGERPRINT = "fingerprint.json";
     private static final String CONTENT = "content.json";
     private static final String TIMELINE = "timeline.jsonl";
@@ -135,12 +137,12 @@ record JournalStore(
 
     @Override
     public void saveBaseline(Baseline baseline) throws IOException {
-        DurableFiles.replace(baselineFile(), JSON.writeValueAsBytes(baseline));
+        DurableFiles.replace(folder.resolve(BASELINE), JSON.writeValueAsBytes(baseline));
     }
 
     @Override
     public Baseline baseline() throws IOException {
-        return read(baselineFile(), Baseline.class).orElse(Baseline.EMPTY);
+        return read(folder.resolve(BASELINE), Baseline.class).orElse(Baseline.EMPTY);
     }
 
     private static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
@@ -161,10 +163,6 @@ record JournalStore(
     @Override
     public Optional<Content> content() throws IOException {
         return read(folder.resolve(CONTENT), Content.class);
-    }
-
-    private Path baselineFile() {
-        return folder.resolve("baseline.json");
     }
 
     @Override
@@ -212,12 +210,12 @@ record JournalStore(
     @Override
     public void saveExport(RegistryTable records, String source) throws IOException {
         RecordSet set = RecordSet.of(records);
-        ExportFile.write(set, ExportHeader.of(set, source, version), exportFile());
+        ExportFile.write(set, ExportHeader.of(set, source, version), folder.resolve(EXPORT));
     }
 
     @Override
     public RegistryTable export() throws IOException {
-        return ExportFile.read(exportFile()).records().effective();
+        return ExportFile.read(folder.resolve(EXPORT)).records().effective();
     }
 
     @Override
@@ -230,9 +228,5 @@ record JournalStore(
     @Override
     public RegistryTable carried() throws IOException {
         return ExportFile.read(CommandProcess.carriedFile(folder)).records().effective();
-    }
-
-    private Path exportFile() {
-        return folder.resolve("before.jsonl");
     }
 }

@@ -16,6 +16,7 @@ import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.Transport;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -232,11 +233,19 @@ record NodeReader(
     /** Its member list, with the state of each server. */
     Map<String, String> members() throws IOException {
         Map<String, String> members = new TreeMap<>();
-        cluster()
-                .nodes()
-                .orElseThrow(() -> new IOException("it tells no member list"))
-                .forEach(node -> members.put(node.address(), node.state()));
+        memberList("it").forEach(node -> members.put(node.address(), node.state()));
         return members;
+    }
+
+    /** The subject names this server in the message of a failure. */
+    List<Node> memberList(String subject) throws IOException {
+        return cluster()
+                .nodes()
+                .orElseThrow(() -> new IOException(subject + " tells no member list"));
+    }
+
+    CanaryCalls canary(Canary canary) throws IOException {
+        return new CanaryCalls(server, kind(), canary);
     }
 
     ServerApi api() throws IOException {

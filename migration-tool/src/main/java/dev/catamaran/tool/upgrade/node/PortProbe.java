@@ -118,10 +118,11 @@ public final class PortProbe implements AutoCloseable {
         throw new IOException("found no free ports between 20000 and 32000");
     }
 
-    private static boolean isFree(int port) {
+    /** Whether this machine has such a port, and nothing listens on it. */
+    public static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.isBound();
-        } catch (IOException taken) {
+        } catch (IOException | IllegalArgumentException taken) {
             return false;
         }
     }

@@ -19,4 +19,10 @@ public record PlatformContext(
         ProgramRunner programs,
         TrialClient trial,
         Ticker ticker,
-        Consumer<String> log) {}
+        Consumer<String> log) {
+
+    /** Whether the operator gave an admin's login. */
+    public boolean hasLogin() {
+        return !trial.admin().isNone();
+    }
+}

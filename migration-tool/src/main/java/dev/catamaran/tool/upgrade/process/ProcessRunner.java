@@ -79,25 +79,20 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
                 .map(MatchResult::group)
                 .distinct()
                 .sorted()
-                .forEach(
+                .map(
                         name ->
-                                findings.add(
-                                        new Finding(
-                                                "",
-                                                "placeholder",
-                                                "a command still holds " + name,
-                                                "write the image's name in its place")));
+                                new Finding(
+                                        "",
+                                        "placeholder",
+                                        "a command still holds " + name,
+                                        "write the image's name in its place"))
+                .forEach(findings::add);
         for (String address : file.addresses()) {
             for (List<String> arguments : file.arguments(CommandName.CHECK_NODE, address)) {
+                String remedy = "repair the node or the command";
                 failure(arguments)
-                        .ifPresent(
-                                why ->
-                                        findings.add(
-                                                new Finding(
-                                                        address,
-                                                        "check-node",
-                                                        why,
-                                                        "repair the node or the command")));
+                        .map(why -> new Finding(address, "check-node", why, remedy))
+                        .ifPresent(findings::add);
             }
         }
         return new CheckResult(
