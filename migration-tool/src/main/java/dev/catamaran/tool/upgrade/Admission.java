@@ -22,8 +22,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Decides whether a run may begin, and with which steps. It changes no server. */
-public final class Admission {
+/**
+ * Decides whether a run may begin, and with which steps. It changes no server.
+ *
+ * @param takeOver whether to plan anew, whichever job has the cluster
+ */
+public record Admission(
+        Observer observer, Optional<Admission.Unfinished> unfinished, boolean takeOver) {
 
     /**
      * A job of this cluster that has not ended.
@@ -34,21 +39,6 @@ public final class Admission {
 
     /** The mark by which the check hands its security notes to the first step, one in each line. */
     static final String EXPOSURES = "exposures";
-
-    private final Observer observer;
-    private final Optional<Unfinished> unfinished;
-    private final boolean takeOver;
-
-    /**
-     * Prepares the decision.
-     *
-     * @param takeOver whether to plan anew, whichever job has the cluster
-     */
-    public Admission(Observer observer, Optional<Unfinished> unfinished, boolean takeOver) {
-        this.observer = observer;
-        this.unfinished = unfinished;
-        this.takeOver = takeOver;
-    }
 
     /**
      * The progress with which an upgrade begins or goes on. A new job begins with the check.
@@ -139,8 +129,8 @@ public final class Admission {
         if (resumed().isPresent()) {
             if (!resumed().get().restarts()) {
                 throw new StepFailedException(
-                        "an upgrade of this cluster has not ended. Finish it or"
-                                + " roll it back first");
+                        "an upgrade of this cluster has not ended. Finish it or roll it back"
+                                + " first");
             }
             return resumed().get();
         }
@@ -228,13 +218,10 @@ public final class Admission {
         Optional<String> first;
         if (observer.file().way() == Way.SINGLE) {
             NodeState server = cluster.nodes().get(0);
-            Optional<String> known =
-                    job.map(JobProgress::target)
-                            .or(
-                                    () ->
-                                            server.runs(Software.NONE)
-                                                    ? targetRelease.get()
-                                                    : Optional.empty());
+            Optional<String> known = job.map(JobProgress::target);
+            if (known.isEmpty() && server.runs(Software.NONE)) {
+                known = targetRelease.get();
+            }
             String target = known.orElse(server.version());
             if (server.release().isEmpty() && known.isEmpty()) {
                 throw new StepFailedException(
@@ -268,14 +255,9 @@ public final class Admission {
         // baseline from before its start stays
         Optional<String> baseline =
                 resumed()
-                        .filter(
-                                progress ->
-                                        observer.file().way() == Way.SINGLE
-                                                && replacing.isPresent()
-                                                && progress.mark(Swap.OUTAGE).isEmpty()
-                                                && cluster.nodes()
-                                                        .get(0)
-                                                        .runsAtLeast(progress.target()))
+                        .filter(any -> observer.file().way() == Way.SINGLE && replacing.isPresent())
+                        .filter(progress -> progress.mark(Swap.OUTAGE).isEmpty())
+                        .filter(progress -> cluster.nodes().get(0).runsAtLeast(progress.target()))
                         .flatMap(progress -> progress.mark(Gate.BASELINE));
         JobProgress back = turnedBack(steps);
         return back.withMarks(

@@ -31,10 +31,7 @@ record CatchUp(Observer observer, Gate gate, String node) {
     }
 
     private String peer() {
-        return observer.file().addresses().stream()
-                .filter(other -> !other.equals(node))
-                .findFirst()
-                .orElseThrow();
+        return observer.file().peersOf(node).get(0);
     }
 
     /**

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** The servers as the driver reaches them. No call waits for a server: the driver repeats them. */
 public interface ClusterClient {
@@ -26,21 +25,11 @@ public interface ClusterClient {
     Inventory inventory(String address) throws IOException;
 
     /** Reads several nodes, at the same moment if it can. */
-    default SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
-        SortedMap<String, Inventory> reading = new TreeMap<>();
-        for (String address : addresses) {
-            reading.put(address, inventory(address));
-        }
-        return reading;
-    }
+    SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException;
 
     /** The same for these services alone. */
-    default SortedMap<String, Inventory> inventories(
-            List<String> addresses, Set<ServiceKey> services) throws IOException {
-        SortedMap<String, Inventory> reading = inventories(addresses);
-        reading.replaceAll((address, all) -> all.only(services::contains));
-        return reading;
-    }
+    SortedMap<String, Inventory> inventories(List<String> addresses, Set<ServiceKey> services)
+            throws IOException;
 
     /** Why the companion at this address does not serve; empty if it does. */
     Optional<String> companionProblem(String address);

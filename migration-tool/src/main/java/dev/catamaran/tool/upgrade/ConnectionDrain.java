@@ -117,9 +117,8 @@ final class ConnectionDrain {
         heldSinceMs = observer.ticker().nowMs();
         if (!hold.begin(servers)) {
             observer.warn(
-                    "pushes are not held, because a node cannot run the timer"
-                            + " that would resume them. Consumers may miss instances for some"
-                            + " seconds");
+                    "pushes are not held, because a node cannot run the timer that would resume"
+                            + " them. Consumers may miss instances for some seconds");
         } else {
             watcher.expectHeldPushes(true);
             observer.log()
@@ -270,32 +269,30 @@ final class ConnectionDrain {
         List<String> servers = observer.state().where(ConnectionDrain::expiresReplicas);
         Map<String, Set<String>> dropped = new TreeMap<>();
         Set<String> done = new HashSet<>();
-        observer.poll(
-                        "the moved clients to be replicated",
-                        REPLICATION_LIMIT,
-                        () -> {
-                            extendHold();
-                            List<String> problems = new ArrayList<>();
-                            for (String server : servers) {
-                                Set<String> awaited = newConnectionsBesides(server);
-                                Set<String> ofServer =
-                                        dropped.computeIfAbsent(server, key -> new HashSet<>());
-                                if (!done.contains(server)) {
-                                    Set<String> replicas = client().replicas(server, awaited);
-                                    // noted first, since a call that fails may have dropped some
-                                    ofServer.addAll(replicas);
-                                    client().dropReplicas(server, replicas);
-                                    done.add(server);
-                                }
-                                awaited.retainAll(ofServer);
-                                if (!client().replicas(server, awaited).equals(awaited)) {
-                                    problems.add(
-                                            server + " lacks the replicas of some moved clients");
-                                }
-                            }
-                            return problems;
-                        })
-                .forEach(problem -> observer.warn(problem));
+        Observer.Check replicated =
+                () -> {
+                    extendHold();
+                    List<String> problems = new ArrayList<>();
+                    for (String server : servers) {
+                        Set<String> awaited = newConnectionsBesides(server);
+                        Set<String> ofServer =
+                                dropped.computeIfAbsent(server, key -> new HashSet<>());
+                        if (!done.contains(server)) {
+                            Set<String> replicas = client().replicas(server, awaited);
+                            // noted first, since a call that fails may have dropped some
+                            ofServer.addAll(replicas);
+                            client().dropReplicas(server, replicas);
+                            done.add(server);
+                        }
+                        awaited.retainAll(ofServer);
+                        if (!client().replicas(server, awaited).equals(awaited)) {
+                            problems.add(server + " lacks the replicas of some moved clients");
+                        }
+                    }
+                    return problems;
+                };
+        observer.poll("the moved clients to be replicated", REPLICATION_LIMIT, replicated)
+                .forEach(observer::warn);
     }
 
     private static boolean expiresReplicas(NodeState node) {

@@ -115,17 +115,12 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
     private Comparison compareOnce(Content before, String node, Predicate<ConfigKey> newBetas)
             throws IOException {
 
-        Content now =
-                client().read(
-                                node,
-                                config ->
-                                        newBetas.test(config)
-                                                || before.md5(
-                                                                new ContentKey(
-                                                                        ContentKey.Type.BETA,
-                                                                        config.indexKey()),
-                                                                mergesPublic())
-                                                        .isPresent());
+        Predicate<ConfigKey> hadBeta =
+                config -> {
+                    ContentKey beta = new ContentKey(ContentKey.Type.BETA, config.indexKey());
+                    return before.md5(beta, mergesPublic()).isPresent();
+                };
+        Content now = client().read(node, newBetas.or(hadBeta));
         if (mergesPublic()) {
             // Nacos 3.x lists the column md5, which is stale after an import by SQL
             for (ContentKey key : before.differingIn(now, true)) {
@@ -175,8 +170,8 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                 && !client().hasStaleCopy(node, config)) {
             observer.warn(
                     key
-                            + " has changed, and no server of the other release is left to"
-                            + " confirm a publish");
+                            + " has changed, and no server of the other release is left to confirm"
+                            + " a publish");
             return true;
         }
         return false;
@@ -188,10 +183,7 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
         StepFailedException failure =
                 new StepFailedException(
                         "the content at " + node + " is not what it was", List.copyOf(differences));
-        Optional<String> peer =
-                observer.file().addresses().stream()
-                        .filter(other -> !other.equals(node))
-                        .findFirst();
+        Optional<String> peer = observer.file().peersOf(node).stream().findFirst();
         return peer.isPresent()
                         && compare(before, peer.get(), config -> false).differences().isEmpty()
                 ? new StepFailedException(

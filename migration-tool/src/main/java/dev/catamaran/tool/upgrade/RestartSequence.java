@@ -341,9 +341,8 @@ final class RestartSequence {
                 TOKEN_LIMIT,
                 () -> {
                     List<String> problems = new ArrayList<>();
-                    for (String other : observer.file().addresses()) {
-                        if (!other.equals(node)
-                                && !observer.cluster().swaps().takesTokenOf(node, other)) {
+                    for (String other : observer.file().peersOf(node)) {
+                        if (!observer.cluster().swaps().takesTokenOf(node, other)) {
                             problems.add(
                                     "%s refuses the tokens of %s. Compare their token secrets"
                                             .formatted(node, other));

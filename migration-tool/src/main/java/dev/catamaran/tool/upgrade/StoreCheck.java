@@ -67,9 +67,8 @@ final class StoreCheck {
                             server,
                             "content-unreadable",
                             unreadable.get(0),
-                            "give the driver an admin's login. To upgrade"
-                                    + " without comparing configs and users, add"
-                                    + " --accept "
+                            "give the driver an admin's login. To upgrade without comparing configs"
+                                    + " and users, add --accept "
                                     + Content.CHANGED);
             return unlessAccepted(Content.CHANGED, List.of(finding));
         }
@@ -86,13 +85,11 @@ final class StoreCheck {
                                 new Finding(
                                         node,
                                         Content.STORE_DIFFERS,
-                                        "the database that its settings name does"
-                                                + " not hold what the running server"
-                                                + " serves: "
+                                        "the database that its settings name does not hold what the"
+                                                + " running server serves: "
                                                 + Baseline.some(lacking),
-                                        "make the settings name the store that the"
-                                                + " server really uses, which may be"
-                                                + " its embedded Derby"));
+                                        "make the settings name the store that the server really"
+                                                + " uses, which may be its embedded Derby"));
                     }
                 });
         if (!findings.isEmpty()) {

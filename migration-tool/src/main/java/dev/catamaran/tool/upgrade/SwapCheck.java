@@ -177,8 +177,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                     && !ephemeral.subSet(prefix, prefix + "\uffff").isEmpty()) {
                 unfit.add(
                         entry.key()
-                                + ": it has persistent and ephemeral instances, and"
-                                + " a 2.x service has one kind");
+                                + ": it has persistent and ephemeral instances, and a 2.x service"
+                                + " has one kind");
             }
         }
         return unfit.isEmpty()

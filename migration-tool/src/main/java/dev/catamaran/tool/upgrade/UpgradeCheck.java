@@ -50,8 +50,8 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                             "",
                             "cluster-unhealthy",
                             problem,
-                            "correct the file or the login, or repair what"
-                                    + " catamaran doctor reports"));
+                            "correct the file or the login, or repair what catamaran doctor"
+                                    + " reports"));
         }
         ClusterState cluster = states.get(0);
         boolean healthy = findings.isEmpty();
@@ -68,11 +68,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                             differences.get(0),
                             !readable
                                     ? "give the driver an admin's login"
-                                    : "compare the nodes with catamaran"
-                                            + " verify, and register what is"
-                                            + " missing again; where a node"
-                                            + " lacks a whole service, save"
-                                            + " that service again"));
+                                    : "compare the nodes with catamaran verify, and register what"
+                                          + " is missing again; where a node lacks a whole service,"
+                                          + " save that service again"));
         }
         boolean staged = observer.file().way() == Way.STAGED;
         for (String obstacle :

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -346,6 +347,23 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
             clientWrites();
         }
         return inventory;
+    }
+
+    @Override
+    public SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
+        SortedMap<String, Inventory> reading = new TreeMap<>();
+        for (String address : addresses) {
+            reading.put(address, inventory(address));
+        }
+        return reading;
+    }
+
+    @Override
+    public SortedMap<String, Inventory> inventories(
+            List<String> addresses, Set<ServiceKey> services) throws IOException {
+        SortedMap<String, Inventory> reading = inventories(addresses);
+        reading.replaceAll((address, all) -> all.only(services::contains));
+        return reading;
     }
 
     @Override

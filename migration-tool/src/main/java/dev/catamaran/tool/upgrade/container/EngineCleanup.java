@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
     public static final String OLD_DATA_SIZE =
             "[ ! -d %1$s ] || du -sm %1$s | cut -f 1".formatted(OLD_DATA);
 
+    private static final String BACKUP =
+            ".*(/database|-running|-stopped)-\\d{8}T\\d{6}Z\\.(sql|tar)";
     private static final String LOCAL = "driver";
 
     @Override
@@ -36,16 +39,11 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         Path backups = platform.saved.folder().resolve("backup");
         if (!Files.notExists(backups)) {
             try (Stream<Path> files = Files.list(backups)) {
-                addLocal(
-                        all,
-                        Kind.BACKUPS,
-                        files.map(Path::toString)
-                                .filter(
-                                        name ->
-                                                name.matches(
-                                                        ".*(/database|-running|-stopped)-\\d{8}T\\d{6}Z\\.(sql|tar)"))
-                                .sorted()
-                                .toArray(String[]::new));
+                for (Path file : files.sorted(Comparator.comparing(Path::toString)).toList()) {
+                    if (file.toString().matches(BACKUP)) {
+                        addLocal(all, Kind.BACKUPS, file.toString());
+                    }
+                }
             }
         }
         for (String address : platform.file.addresses()) {

@@ -50,18 +50,10 @@ record ContainerDefinition(
 
     /** Publishes the console, and moves a health check to the route of Nacos 3.x. */
     ContainerDefinition forNacos3(List<String> consolePorts) {
-        return new ContainerDefinition(
-                        name,
-                        image,
-                        options.stream()
-                                .map(
-                                        one ->
-                                                one.startsWith("--health-cmd=")
-                                                        ? ServerApi.healthPathOn3x(one)
-                                                        : one)
-                                .toList(),
-                        variables,
-                        networks)
+        List<String> moved = new ArrayList<>(options);
+        moved.replaceAll(
+                one -> one.startsWith("--health-cmd=") ? ServerApi.healthPathOn3x(one) : one);
+        return new ContainerDefinition(name, image, moved, variables, networks)
                 .with(consolePorts.stream().map(port -> "--publish=" + port).toList());
     }
 
@@ -104,11 +96,9 @@ record ContainerDefinition(
                 // the mode Z would label the files for this container alone
                 mounts.add("--volume=" + volume.replaceFirst("(?<=[:,])Z(?=,|$)", "z"));
             } else if (parts[1].equals(MountPoints.CONF) && parts[0].startsWith("/")) {
-                MountPoints.CONF_FILES.forEach(
-                        file ->
-                                mounts.add(
-                                        "--volume=%s/%s:%s/%2$s:ro"
-                                                .formatted(parts[0], file, parts[1])));
+                for (String file : MountPoints.CONF_FILES) {
+                    mounts.add("--volume=%s/%s:%s/%2$s:ro".formatted(parts[0], file, parts[1]));
+                }
             }
         }
         return mounts;
@@ -208,16 +198,14 @@ record ContainerDefinition(
                                 "--env-file=" + envFile),
                         join(options, image));
         return Stream.concat(Stream.of(run), networks.keySet().stream().map(this::connectCommand))
-                .map(
-                        words ->
-                                words.stream()
-                                        .map(
-                                                word ->
-                                                        word.matches("[\\w=:/.,@-]+")
-                                                                ? word
-                                                                : Bash.quoted(word))
-                                        .collect(Collectors.joining(" ")))
+                .map(ContainerDefinition::shellLine)
                 .collect(Collectors.joining(" && "));
+    }
+
+    private static String shellLine(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w=:/.,@-]+") ? word : Bash.quoted(word))
+                .collect(Collectors.joining(" "));
     }
 
     @Override

@@ -90,8 +90,8 @@ final class DockerCheck extends EngineCheck {
                     address,
                     "supervisor",
                     "the unit %s would start the old release again".formatted(unit),
-                    "one server at a time, disable that unit, and run the"
-                            + " container with --restart=unless-stopped. Or "
+                    "one server at a time, disable that unit, and run the container with"
+                            + " --restart=unless-stopped. Or "
                             + Finding.OTHER_WAYS);
         }
         Set<Integer> used = engine.usedPorts();

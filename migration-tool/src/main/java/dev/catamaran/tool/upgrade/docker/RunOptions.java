@@ -213,11 +213,12 @@ final class RunOptions {
             own.add("ip", text(network, "IPAMConfig/IPv4Address"));
             own.add("ip6", text(network, "IPAMConfig/IPv6Address"));
             network.path("Links").forEach(link -> own.add("link", link.asString()));
-            network.path("Aliases")
-                    .valueStream()
-                    .map(JsonNode::asString)
-                    .filter(alias -> alias.length() != 12 || !container.id().startsWith(alias))
-                    .forEach(alias -> own.add(isFirst ? "network-alias" : "alias", alias));
+            for (JsonNode value : network.path("Aliases")) {
+                String alias = value.asString();
+                if (alias.length() != 12 || !container.id().startsWith(alias)) {
+                    own.add(isFirst ? "network-alias" : "alias", alias);
+                }
+            }
             if (!isFirst) {
                 others.put(name, own.options);
             }

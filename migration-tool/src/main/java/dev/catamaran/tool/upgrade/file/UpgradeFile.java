@@ -132,6 +132,11 @@ public record UpgradeFile(
         return nodes.stream().map(Node::address).toList();
     }
 
+    /** The addresses of the other nodes. */
+    public List<String> peersOf(String address) {
+        return addresses().stream().filter(other -> !other.equals(address)).toList();
+    }
+
     /** The argument lists of a command, filled in for one address; empty if it is not given. */
     public List<List<String>> arguments(CommandName name, String address) {
         Node node =

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Decides from a host's facts what would stop its upgrade. Pure. */
 final class HostFindings {
@@ -186,29 +186,25 @@ final class HostFindings {
     /** Why a reboot would start other servers than those that run. */
     static List<String> ofBoot(Host host, Facts facts, boolean inPlace) {
         List<String> problems = new ArrayList<>();
-        new TreeMap<>(facts.values())
-                .forEach(
-                        (key, states) -> {
-                            String unit = key.replaceFirst("^unit\\.", "");
-                            boolean enabled = states.startsWith("enabled ");
-                            // an operator may start Nacos by hand on purpose, and in place their
-                            // unit is always right
-                            boolean isOperators =
-                                    unit.equals(host.unit().replaceFirst("\\.service$", ""));
-                            if (!unit.equals(key)
-                                    && enabled != states.endsWith(" active")
-                                    && (!isOperators || (enabled && !inPlace))) {
-                                problems.add(
-                                        (enabled
-                                                        ? "At %s, the unit %s does not run, and"
-                                                                + " would start at boot. Run there:"
-                                                                + " systemctl disable %2$s"
-                                                        : "At %s, the unit %s runs, and would not"
-                                                                + " start at boot. Run there:"
-                                                                + " systemctl enable %2$s")
-                                                .formatted(host.address(), unit));
-                            }
-                        });
+        for (String key : new TreeSet<>(facts.values().keySet())) {
+            String states = facts.text(key);
+            String unit = key.replaceFirst("^unit\\.", "");
+            boolean enabled = states.startsWith("enabled ");
+            // an operator may start Nacos by hand on purpose, and in place their unit is always
+            // right
+            boolean isOperators = unit.equals(host.unit().replaceFirst("\\.service$", ""));
+            if (!unit.equals(key)
+                    && enabled != states.endsWith(" active")
+                    && (!isOperators || (enabled && !inPlace))) {
+                problems.add(
+                        (enabled
+                                        ? "At %s, the unit %s does not run, and would start at"
+                                                + " boot. Run there: systemctl disable %2$s"
+                                        : "At %s, the unit %s runs, and would not start at boot."
+                                                + " Run there: systemctl enable %2$s")
+                                .formatted(host.address(), unit));
+            }
+        }
         if (facts.is("script-refuses")) {
             problems.add(
                     "At %s, Nacos runs, but a stop that failed has left its start script replaced. Run there: mv %2$s/bin/startup-nacos.sh %2$s/bin/startup.sh"

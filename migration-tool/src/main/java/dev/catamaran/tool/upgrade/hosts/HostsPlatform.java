@@ -252,12 +252,11 @@ public final class HostsPlatform implements ServerControl {
                 };
         act(request, input, join(runner, verb));
         if (change == DataChange.SET_ASIDE || change == DataChange.REBUILD_LOGS) {
+            ServerRole later = change == DataChange.SET_ASIDE ? ServerRole.NEW : ServerRole.NACOS2;
             act(
                     request,
                     "install-release",
-                    name(
-                            request,
-                            change == DataChange.SET_ASIDE ? ServerRole.NEW : ServerRole.NACOS2),
+                    name(request, later),
                     Integer.toString(request.leastJava()),
                     at(request.address()).isStandalone()
                             ? "-Dnacos.server.ip=" + SuccessorSettings.STANDALONE_IP

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -151,19 +150,12 @@ record DriverJob(PodTemplates templates) {
                 Map.of("persistentVolumeClaim", Map.of("claimName", name())));
         PodTemplates.mount(
                 template, driver, INPUT, "input", Map.of("secret", Map.of("secretName", name())));
-        new TreeMap<>(
-                        Map.of(
-                                RUN_VARIABLE,
-                                run,
-                                "CATAMARAN_LEASE_SECONDS",
-                                Long.toString(Journal.LEASE_MS / 1000 + 1),
-                                "CATAMARAN_JAVA_OPTS",
-                                PodTemplates.SHORT_DNS_CACHE,
-                                "XDG_DATA_HOME",
-                                Workspace.MOUNTED,
-                                "TZ",
-                                timeZone))
-                .forEach((variable, value) -> PodTemplates.setVariable(driver, variable, value));
+        PodTemplates.setVariable(driver, "CATAMARAN_JAVA_OPTS", PodTemplates.SHORT_DNS_CACHE);
+        PodTemplates.setVariable(
+                driver, "CATAMARAN_LEASE_SECONDS", Long.toString(Journal.LEASE_MS / 1000 + 1));
+        PodTemplates.setVariable(driver, RUN_VARIABLE, run);
+        PodTemplates.setVariable(driver, "TZ", timeZone);
+        PodTemplates.setVariable(driver, "XDG_DATA_HOME", Workspace.MOUNTED);
         template.withArray("/spec/containers").add(driver);
         ObjectNode job = Kind.JOB.named(name());
         job.withObject("/metadata/annotations").put(ARGUMENTS, String.join(" ", arguments));

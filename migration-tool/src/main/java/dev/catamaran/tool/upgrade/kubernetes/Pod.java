@@ -110,14 +110,11 @@ record Pod(JsonNode json) {
             return "it runs, but is not Ready. kubectl describe pod %s shows which probe fails"
                     .formatted(name());
         }
+        Stream<JsonNode> scheduling =
+                Json.list(json, "/status/conditions").stream()
+                        .filter(one -> Json.text(one, "/type").equals("PodScheduled"));
         String said =
-                Stream.concat(
-                                waiting(),
-                                Json.list(json, "/status/conditions").stream()
-                                        .filter(
-                                                one ->
-                                                        Json.text(one, "/type")
-                                                                .equals("PodScheduled")))
+                Stream.concat(waiting(), scheduling)
                         .map(one -> Json.text(one, "/reason") + " " + Json.text(one, "/message"))
                         .map(String::strip)
                         .filter(text -> !text.isEmpty())
@@ -144,19 +141,16 @@ record Pod(JsonNode json) {
 
     /** The longest time after its start for which the kubelet may not have probed it. */
     Duration probeDelay() {
-        return Duration.ofSeconds(
-                Json.list(json, "/spec/containers").stream()
-                        .flatMap(
-                                one ->
-                                        Stream.of(
-                                                one.path("startupProbe"),
-                                                one.path("readinessProbe")))
-                        .mapToLong(
-                                probe ->
-                                        probe.path("initialDelaySeconds").asLong(0)
-                                                + probe.path("periodSeconds").asLong(0)
-                                                        * probe.path("successThreshold").asLong(1))
-                        .max()
-                        .orElse(0));
+        long longest = 0;
+        for (JsonNode container : json.at("/spec/containers")) {
+            for (String kind : List.of("startupProbe", "readinessProbe")) {
+                JsonNode probe = container.path(kind);
+                long delay = probe.path("initialDelaySeconds").asLong(0);
+                long period = probe.path("periodSeconds").asLong(0);
+                long passes = probe.path("successThreshold").asLong(1);
+                longest = Math.max(longest, delay + period * passes);
+            }
+        }
+        return Duration.ofSeconds(longest);
     }
 }

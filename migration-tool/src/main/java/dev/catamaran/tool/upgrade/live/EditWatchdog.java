@@ -71,25 +71,24 @@ public final class EditWatchdog {
                         System.getenv().getOrDefault(PASSWORD, ""));
 
         List<String> servers = Stream.of(arguments).skip(1).toList();
-        Parallel.map(
-                        servers,
-                        servers.size(),
-                        server ->
-                                Polling.repeat(
-                                        () -> keepEdits(arguments[0], admin, server),
-                                        Optional::isPresent,
-                                        pace ->
-                                                pace.withDelay(Duration.ofSeconds(1))
-                                                        .withMaxDuration(LIMIT)))
-                .stream()
-                .flatMap(Optional::stream)
-                .forEach(
-                        why ->
-                                System.err.println(
-                                        "warning: the driver has died, and Nacos"
-                                                + " may delete weights and offline"
-                                                + " flags: "
-                                                + why));
+        for (Optional<String> failure :
+                Parallel.map(
+                        servers, servers.size(), server -> retry(arguments[0], admin, server))) {
+            if (failure.isPresent()) {
+                System.err.println(
+                        "warning: the driver has died, and Nacos may delete weights and offline"
+                                + " flags: "
+                                + failure.get());
+            }
+        }
+    }
+
+    private static Optional<String> retry(String contextPath, Credentials admin, String server)
+            throws IOException, InterruptedException {
+        return Polling.repeat(
+                () -> keepEdits(contextPath, admin, server),
+                Optional::isPresent,
+                pace -> pace.withDelay(Duration.ofSeconds(1)).withMaxDuration(LIMIT));
     }
 
     /** Returns why it failed. A reading can fail while clients register again. */

@@ -50,11 +50,11 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
                     pages.next().stream()
                             .filter(row -> !row.shadow() && !row.key().group().equals(Canary.GROUP))
                             .toList();
-            rows.forEach(
-                    row ->
-                            items.put(
-                                    new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()),
-                                    ContentKey.comparableMd5(row.key(), row.md5())));
+            for (ConfigPages.Row row : rows) {
+                items.put(
+                        new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()),
+                        ContentKey.comparableMd5(row.key(), row.md5()));
+            }
             Parallel.map(
                             rows.stream().map(ConfigPages.Row::key).filter(askForBeta).toList(),
                             PARALLEL,

@@ -21,13 +21,8 @@ public record ClientMove(String connection, String from, String to) {
     /** The moves that even out the servers; none unless one is a tenth above the average. */
     public static List<ClientMove> balancing(Map<String, List<String>> connections) {
         Map<String, Integer> counts = counts(connections);
-        int share =
-                (int)
-                        Math.ceil(
-                                counts.values().stream()
-                                        .mapToInt(Integer::intValue)
-                                        .average()
-                                        .orElse(0));
+        double average = counts.values().stream().mapToInt(Integer::intValue).average().orElse(0);
+        int share = (int) Math.ceil(average);
         List<ClientMove> moves = new ArrayList<>();
         connections.forEach(
                 (server, own) -> {

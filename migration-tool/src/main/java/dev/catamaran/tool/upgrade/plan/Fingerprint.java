@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -68,21 +69,15 @@ public record Fingerprint(Map<String, String> probes) {
     /** How a node deviates from this fingerprint, apart from the accepted probes. */
     public List<String> deviations(String address, Fingerprint now, Set<String> accepted) {
         List<String> deviations = new ArrayList<>();
-        new TreeMap<>(probes)
-                .forEach(
-                        (probe, before) -> {
-                            String outcome = now.probes.getOrDefault(probe, "unknown");
-                            if (!accepted.contains(probe) && !outcome.equals(before)) {
-                                deviations.add(
-                                        "%s at %s was \"%s\" before the upgrade and is now \"%s\". %s"
-                                                .formatted(
-                                                        probe,
-                                                        address,
-                                                        before,
-                                                        outcome,
-                                                        remedy(probe)));
-                            }
-                        });
+        for (String probe : new TreeSet<>(probes.keySet())) {
+            String before = probes.get(probe);
+            String outcome = now.probes.getOrDefault(probe, "unknown");
+            if (!accepted.contains(probe) && !outcome.equals(before)) {
+                deviations.add(
+                        "%s at %s was \"%s\" before the upgrade and is now \"%s\". %s"
+                                .formatted(probe, address, before, outcome, remedy(probe)));
+            }
+        }
         return deviations;
     }
 

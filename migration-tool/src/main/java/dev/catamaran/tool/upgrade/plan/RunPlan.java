@@ -14,11 +14,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
     public List<String> lines(ClusterState cluster, String target) {
         String from =
                 cluster.nodes().stream()
-                        .map(
-                                node ->
-                                        node.release()
-                                                .map(one -> "Nacos " + one)
-                                                .orElse(node.software().title()))
+                        .map(RunPlan::title)
                         .distinct()
                         .collect(Collectors.joining(" and "));
         long restarts = steps.stream().filter(RunPlan::restarts).count();
@@ -47,6 +43,10 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
                                         "  Then:     a second job goes on to %s, with one more restart of each server"
                                                 .formatted(next)));
         return lines;
+    }
+
+    private static String title(NodeState node) {
+        return node.release().map(one -> "Nacos " + one).orElse(node.software().title());
     }
 
     private static boolean restarts(Step step) {

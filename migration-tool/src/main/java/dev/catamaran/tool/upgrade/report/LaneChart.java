@@ -8,8 +8,9 @@ import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -115,27 +116,18 @@ final class LaneChart {
 
     /** Each line of an event names first the node at which it showed. */
     private void addEvent(Event event) {
-        event.text()
-                .lines()
-                .collect(
-                        Collectors.toMap(
-                                line ->
-                                        nodes.stream()
-                                                .filter(line::contains)
-                                                .min(Comparator.comparingInt(line::indexOf))
-                                                .orElse(""),
-                                line -> line,
-                                (first, later) -> first))
-                .forEach(
-                        (node, line) ->
-                                svg.append(
-                                        "<circle cx='%d' cy='%d' r='4' fill='%s'><title>%s</title></circle>\n"
-                                                .formatted(
-                                                        x(event.atMs()),
-                                                        y(node) + 31,
-                                                        event.kind() == Event.Kind.HARM
-                                                                ? "#c9372c"
-                                                                : "#e8a33d",
-                                                        escape(line))));
+        Map<String, String> firstLines = new HashMap<>();
+        for (String line : event.text().lines().toList()) {
+            Stream<String> named = nodes.stream().filter(line::contains);
+            String node = named.min(Comparator.comparingInt(line::indexOf)).orElse("");
+            firstLines.merge(node, line, (first, later) -> first);
+        }
+        String colour = event.kind() == Event.Kind.HARM ? "#c9372c" : "#e8a33d";
+        String dot = "<circle cx='%d' cy='%d' r='4' fill='%s'><title>%s</title></circle>\n";
+        firstLines.forEach(
+                (node, line) ->
+                        svg.append(
+                                dot.formatted(
+                                        x(event.atMs()), y(node) + 31, colour, escape(line))));
     }
 }

@@ -100,10 +100,8 @@ public record UpgradeReport(
     private String mood() {
         boolean harmless =
                 events.stream()
-                        .noneMatch(
-                                event ->
-                                        event.kind() == Event.Kind.HARM
-                                                || event.kind() == Event.Kind.UNDO);
+                        .map(Event::kind)
+                        .noneMatch(kind -> kind == Event.Kind.HARM || kind == Event.Kind.UNDO);
         return switch (result.outcome()) {
             case UPGRADED, RESTARTED -> harmless ? "good" : "open";
             case FAILED, REFUSED -> "bad";
@@ -120,13 +118,8 @@ public record UpgradeReport(
         } else if (result.outcome() == Driver.Outcome.ROLLED_BACK) {
             result.progress().failures().stream()
                     .reduce((first, last) -> last)
-                    .ifPresent(
-                            last ->
-                                    verdict.add(
-                                            "The last stop was at "
-                                                    + last.step()
-                                                    + ": "
-                                                    + last.summary()));
+                    .map(last -> "The last stop was at " + last.step() + ": " + last.summary())
+                    .ifPresent(verdict::add);
         }
         return """
         <!doctype html>
@@ -220,17 +213,9 @@ public record UpgradeReport(
             }
         }
         rows.sort(Comparator.comparingLong(Row::atMs));
-        progress.remaining()
-                .forEach(
-                        step ->
-                                rows.add(
-                                        new Row(
-                                                0,
-                                                "pending",
-                                                step.name(),
-                                                "",
-                                                "",
-                                                "not done: " + step.title())));
+        for (Step step : progress.remaining()) {
+            rows.add(new Row(0, "pending", step.name(), "", "", "not done: " + step.title()));
+        }
         return rows;
     }
 
