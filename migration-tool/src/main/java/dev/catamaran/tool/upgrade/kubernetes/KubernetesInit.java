@@ -26,9 +26,10 @@ public record KubernetesInit(
         String nacos2Image,
         List<String> via)
         implements NewFile.Source {
-    /** Prints the major version, since the server's jar names its parts in plain text. */
+    /** Prints the minor release, since the server's jar names its parts in plain text. */
     static final String PRINT_CORE_JAR =
-            "grep -ao 'lib/nacos-core-[0-9][.]' %s/%s | head -n 1".formatted(HOME, ServerJar.PATH);
+            "grep -ao 'lib/nacos-core-[0-9][.][0-9][0-9]*' %s/%s | head -n 1 | cut -d- -f3"
+                    .formatted(HOME, ServerJar.PATH);
 
     @Override
     public Finding unreadable(IOException failure) {
@@ -85,8 +86,8 @@ public record KubernetesInit(
                             Workload.parseVariables(
                                     kubectl.exec(target, first, Workload.PRINT_VARIABLES)));
         }
-        String jarPart = kubectl.exec(target, first, PRINT_CORE_JAR);
-        if (jarPart.isBlank()) {
+        String release = kubectl.exec(target, first, PRINT_CORE_JAR);
+        if (release.isBlank()) {
             findings.add(ContainerSettings.ownBuild("", "the container " + workload.container()));
             return "";
         }
@@ -110,7 +111,7 @@ public record KubernetesInit(
                                 kubectl.exec(target, first, "cat " + HOME + "/conf/cluster.conf"),
                                 findings);
 
-        Way way = Way.of(nodes.size(), jarPart.strip().replace("lib/nacos-core-", ""));
+        Way way = Way.of(nodes.size(), release);
         Finding.ofVia(way, via).ifPresent(findings::add);
         if (!findings.isEmpty()) {
             return "";

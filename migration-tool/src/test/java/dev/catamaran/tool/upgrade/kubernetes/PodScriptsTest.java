@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.catamaran.tool.upgrade.container.BusyBox;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ class PodScriptsTest {
         shell.text(
                 "mkdir target; printf 'PK\\0\\377lib/nacos-core-2.5.2.jar\\0'"
                         + " >target/nacos-server.jar");
-        assertThat(shell.text(KubernetesInit.PRINT_CORE_JAR)).isEqualTo("lib/nacos-core-2.\n");
+        assertThat(Way.of(3, shell.text(KubernetesInit.PRINT_CORE_JAR))).isEqualTo(Way.ROLLING);
         assertThat(Workload.parseVariables(shell.text(Workload.PRINT_VARIABLES)))
                 .containsKey("PATH");
     }
