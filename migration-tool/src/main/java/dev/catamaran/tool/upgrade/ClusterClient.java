@@ -69,7 +69,7 @@ public interface ClusterClient {
     /** Makes a member send config calls to the companion, or choose by itself again. */
     void routeConfigWrites(String member, boolean toCompanion) throws IOException;
 
-    /** Asks the Nacos 1.4 leader for a snapshot of the persistent records. */
+    /** Has a Nacos server snapshot the raft group with the switches and the records of 1.4. */
     void requestSnapshot(String nacos) throws IOException;
 
     /**

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,6 +83,26 @@ record ExpiryPause(Observer observer, RunningJob job) {
                         .filter(node -> observer.cluster().node(node).problems().isEmpty());
         if (replaced.isPresent()) {
             observer.cluster().setChecks(replaced.get(), on);
+        }
+    }
+
+    /**
+     * Has a server that is about to stop put the stored pause into a snapshot, which its successor
+     * loads at once. That one applies its raft log only when the leader has reached it, which can
+     * take over 15 s at a new IP address. Before 2.2, the same raft group also holds the records of
+     * 1.x, so it is left alone.
+     */
+    void saveForNextStart(String server) {
+        NodeState node = observer.cluster().node(server);
+        if (node.runsNacos2OrLater()
+                && !NacosReleases.is(node.version(), NacosReleases::reads1xStore)) {
+            try {
+                observer.cluster().requestSnapshot(server);
+            } catch (IOException e) {
+                observer.warn(
+                        "the next server at %s may expire instances while it starts: %s"
+                                .formatted(server, e.getMessage()));
+            }
         }
     }
 

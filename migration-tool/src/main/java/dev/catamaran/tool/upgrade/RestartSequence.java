@@ -112,6 +112,7 @@ final class RestartSequence {
             if (server.runs().test(observer.cluster().node(node))) {
                 vacate(node);
                 if (!isUndo()) {
+                    new ExpiryPause(observer, job).saveForNextStart(node);
                     // the drain has taken time, and a second stop could cost the majority
                     observer.awaitState(
                             "the other nodes to be ready", cluster -> cluster.unreadyBesides(node));

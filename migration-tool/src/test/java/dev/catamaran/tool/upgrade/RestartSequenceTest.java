@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Liveness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,22 @@ class RestartSequenceTest {
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
         assertThat(stops()).hasSize(3);
         assertThat(cluster.restarts.probed).as("each stop, at both peers").hasSize(6);
+    }
+
+    @Test
+    void aStartingServerKnowsOfThePauseBeforeItsLeaderReachesIt() {
+        cluster.dropsCalls = false;
+        List<Boolean> knew = new ArrayList<>();
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-")) {
+                        knew.add(
+                                cluster.machine(what.substring(what.lastIndexOf(' ') + 1))
+                                        .snapshotHasPause);
+                    }
+                };
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(knew).containsExactly(true, true, true);
     }
 
     @Test

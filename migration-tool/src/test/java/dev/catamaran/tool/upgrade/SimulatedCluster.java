@@ -75,6 +75,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         boolean failsWrites;
         boolean awaitsSnapshot;
         int snapshots;
+        boolean snapshotHasPause;
         int starts;
 
         Machine(String address) {
@@ -503,6 +504,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     public void requestSnapshot(String nacos) throws IOException {
         forbid(reach(nacos).version.startsWith("1.3."), "Nacos 1.3 was asked for a snapshot");
         reach(nacos).snapshots++;
+        machine(nacos).snapshotHasPause = !storedChecks;
     }
 
     @Override
