@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.process;
 
-
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
 import java.nio.file.Path;
