@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -234,8 +233,10 @@ final class Watcher implements Observer.Alarm {
             Reading reading = observer.cluster().observe(observer.file().addresses(), canaries());
             judge(liveness(take(reading, during), reading, during));
             if (reloadsConfigs) {
-                observer.file().addresses().stream()
-                        .filter(address -> !during.replaced().equals(Optional.of(address)))
+                // the server that is being replaced has clients until it stops
+                reading.nodes().stream()
+                        .filter(node -> node.answer() != Reading.Answer.ABSENT)
+                        .map(Reading.NodeReading::address)
                         .forEach(this::reloadConfigsIf2x);
             }
         } catch (InterruptedException e) {

@@ -372,4 +372,17 @@ class SwapTest {
         assertThat(restored).isEmpty();
         assertThat(log).anyMatch(line -> line.contains("consumers may miss instances"));
     }
+
+    @Test
+    void theLastServerOf2xReloadsItsConfigsUntilItStops() {
+        Simulation simulation = cluster(1, "2.5.1", "3.0.3");
+        simulation.cluster.hook =
+                what -> {
+                    if (what.startsWith("after before-node")) {
+                        simulation.cluster.swaps.reloaded.clear();
+                    }
+                };
+        assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.0.3", "the roll");
+        assertThat(simulation.cluster.swaps.reloaded).anyMatch(server -> server.endsWith("2.5.1"));
+    }
 }
