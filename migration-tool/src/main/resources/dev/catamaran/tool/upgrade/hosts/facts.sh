@@ -70,8 +70,9 @@ disk_of() {
     as_user sh -c 'p=$0; until [ -e "$p" ]; do p=$(dirname "$p"); done; df -Pm "$p"' "$1" | tail -n 1
 }
 
+# RocksDB preallocates its logs, and a copy does not take that space.
 size_mb() {
-    { as_user du -smL --exclude=catamaran-releases "$1" 2>/dev/null || true; } | awk '{ mb = $1 } END { print mb + 0 }'
+    { as_user du -smL --apparent-size --exclude=catamaran-releases "$1" 2>/dev/null || true; } | awk '{ mb = $1 } END { print mb + 0 }'
 }
 
 # Succeeds, and says why, if a disk cannot take all the copies of a replacement and 100 MB.
