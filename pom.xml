@@ -477,7 +477,6 @@
                 <style>AOSP</style>
                 <reflowLongStrings>true</reflowLongStrings>
               </googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>

@@ -156,6 +156,18 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- These tests outlast those of the other modules, and would leave a core idle. -->
+          <forkCount>2</forkCount>
+          <!-- only one process can open a job journal -->
+          <environmentVariables>
+            <XDG_DATA_HOME>${project.build.directory}/data-home-${surefire.forkNumber}</XDG_DATA_HOME>
+          </environmentVariables>
+        </configuration>
+      </plugin>
       <!-- lets the version option say which build this is -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
