@@ -120,8 +120,7 @@ class HelpTest {
             if (WITHOUT_PAGE.contains(name)) {
                 continue;
             }
-            String page =
-                    Files.readString(DOCS.resolve(SHARED_PAGES.getOrDefault(name, name) + ".md"));
+            String page = pagesOf(SHARED_PAGES.getOrDefault(name, name));
             verb.getCommandSpec().options().stream()
                     .map(option -> option.longestName())
                     .filter(option -> !everywhere.contains(option))
@@ -219,6 +218,16 @@ class HelpTest {
         assertThat(run.code()).isEqualTo(ExitCodes.FAILED);
         assertThat(run.err()).contains("failed: ").contains("no export file");
         assertThat(run.err()).doesNotContain("\tat ");
+    }
+
+    private static String pagesOf(String verb) throws Exception {
+        StringBuilder text = new StringBuilder();
+        try (var pages = Files.newDirectoryStream(DOCS, verb + "{.md,-*.md}")) {
+            for (Path page : pages) {
+                text.append(Files.readString(page));
+            }
+        }
+        return text.toString();
     }
 
     private record Run(int code, String out, String err) {}
