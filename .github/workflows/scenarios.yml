@@ -56,7 +56,7 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y debootstrap debian-archive-keyring systemd-container nftables nginx-light
           cp -a "$JAVA_HOME_8_X64/." "$SUPPLIES/java8"
-          "$CONDA/bin/conda" create -y -q -p "$SUPPLIES/mysql" --override-channels -c conda-forge mysql=5.7
+          "$CONDA/bin/conda" create -y -q -p "$SUPPLIES/mysql" --override-channels -c conda-forge mysql=5.7.20
           "$CONDA/bin/conda" create -y -q -p "$SUPPLIES/bash" --override-channels -c conda-forge bash=4.4
 
       - name: Run the scenario
