@@ -65,6 +65,8 @@ public final class HttpClientFactory {
 
     private HttpClientBuilder http1(PoolingHttpClientConnectionManagerBuilder pool) {
         return HttpClients.custom()
+                // the upgrade check tells its own calls from those of applications by this name
+                .setUserAgent("Catamaran")
                 .setConnectionManager(
                         pool.setDnsResolver(HostNames.RESOLVER)
                                 .setDefaultConnectionConfig(connections)

@@ -37,6 +37,9 @@ public final class Parallel {
             if (e.getCause() instanceof IOException failed) {
                 throw failed;
             }
+            if (e.getCause() instanceof Error fatal) {
+                throw fatal;
+            }
             throw new IllegalStateException("a thread of the reader broke", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

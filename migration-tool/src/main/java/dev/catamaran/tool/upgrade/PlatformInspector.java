@@ -22,6 +22,11 @@ public interface PlatformInspector {
         return CheckResult.NOTHING;
     }
 
+    /** The output of {@code access-log.sh} beside a running server; empty if no log is found. */
+    default String accessLog(String address) throws IOException, InterruptedException {
+        return "";
+    }
+
     /** Whether no server runs or starts at an address; false if that is unknown. */
     default boolean isStopped(String address) throws InterruptedException {
         return false;

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -110,6 +111,15 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (healthy) {
             result = result.and(clients());
         }
+        AccessLog accessLog =
+                healthy
+                        ? AccessLog.read(
+                                observer.file().addresses(),
+                                platform.inspector()::accessLog,
+                                observer.ticker()::nowMs,
+                                observer.log())
+                        : AccessLog.NONE;
+        result = result.and(CheckResult.ofNotes(accessLog.notes()));
         result = result.and(secondJob(result, accepted));
         return staged
                 ? result

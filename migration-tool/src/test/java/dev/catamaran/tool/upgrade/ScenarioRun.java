@@ -295,7 +295,7 @@ public final class ScenarioRun {
 
     private static final class PassingTrial extends TrialClient {
         PassingTrial() {
-            super(new Credentials("admin", "password"), true);
+            super(new Credentials("admin", "password"), Set.of());
         }
 
         @Override
@@ -304,6 +304,8 @@ public final class ScenarioRun {
         }
 
         @Override
-        public void exercise(ServerAddress trial, Member node, SettingsReport settings) {}
+        public Exercise begin(Member node, String contextPath, SettingsReport settings) {
+            return trial -> List.of();
+        }
     }
 }

@@ -19,7 +19,6 @@ import dev.catamaran.tool.upgrade.hosts.HostsPlatform;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
-import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
@@ -69,7 +68,7 @@ final class UpgradeOptions {
             String token,
             HttpCluster cluster,
             UpgradePrinter printer,
-            boolean trialComparesContent)
+            Set<String> accepted)
             implements AutoCloseable {
 
         Path directory() {
@@ -86,13 +85,7 @@ final class UpgradeOptions {
         /** The session of the file's second job, which shares this one's connections. */
         Session onward() {
             return new Session(
-                    source,
-                    file.onward().orElseThrow(),
-                    admin,
-                    token,
-                    cluster,
-                    printer,
-                    trialComparesContent);
+                    source, file.onward().orElseThrow(), admin, token, cluster, printer, accepted);
         }
 
         /** The session of the job that is due, given the target of any unfinished one. */
@@ -147,7 +140,7 @@ final class UpgradeOptions {
                     directory(),
                     folder,
                     new CommandProcess(directory(), folder, file.times().command()),
-                    new TrialClient(admin, trialComparesContent),
+                    new TrialClient(admin, accepted),
                     Ticker.SYSTEM,
                     printer::progress);
         }
@@ -200,7 +193,7 @@ final class UpgradeOptions {
                 token,
                 new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
                 new UpgradePrinter(verb, json),
-                !accepted.contains(Content.STORE_DIFFERS) && !accepted.contains(Content.CHANGED));
+                accepted());
     }
 
     /** Runs a verb as a Job in Kubernetes, with these options too. */

@@ -8,12 +8,14 @@ import dev.catamaran.tool.command.common.Failures;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.callers.ReadSample;
 import dev.catamaran.tool.upgrade.node.TrialStart;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,6 +23,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Starts a node's Nacos 2.x once, while there is still a way back. */
 @Command(
@@ -81,17 +86,34 @@ final class UpgradeProveCommand implements Callable<Integer> {
             description = "Do not require the configs and users of the server at --address.")
     private boolean noCompare;
 
+    @Option(
+            names = "--replay",
+            description =
+                    "Require the same answers as the server at --address gives, to some stored"
+                            + " configs and to the reads that the driver sends as JSON on the first"
+                            + " line of standard input.")
+    private boolean replay;
+
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean json;
 
     @Override
     public Integer call() throws InterruptedException {
         Replies replies = new Replies(spec, json);
-        TrialStart trial =
-                new TrialStart(home, nacos, requireNonNull(address), javaHome, workDir, !noCompare);
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         try {
-            String served = trial.run(System.getenv(), UpgradeProveCommand::readLogin);
-            return replies.done(List.of(served), List.of());
+            Optional<ReadSample> sample = replay ? Optional.of(readSample(in)) : Optional.empty();
+            TrialStart trial =
+                    new TrialStart(
+                            home,
+                            nacos,
+                            requireNonNull(address),
+                            javaHome,
+                            workDir,
+                            !noCompare,
+                            sample);
+            String served = trial.run(System.getenv(), () -> readLogin(in));
+            return replies.done(served.lines().toList(), List.of());
         } catch (TrialStart.Failure failure) {
             return replies.failed(String.valueOf(failure.getMessage()), failure.log());
         } catch (IOException e) {
@@ -99,8 +121,20 @@ final class UpgradeProveCommand implements Callable<Integer> {
         }
     }
 
-    private static Credentials readLogin() throws IOException {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    private static ReadSample readSample(BufferedReader in) throws IOException {
+        try {
+            return JsonMapper.shared()
+                    .readerFor(ReadSample.class)
+                    .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                    .readValue(requireNonNullElse(in.readLine(), ""));
+        } catch (JacksonException e) {
+            // the parser's message could quote a password that was typed there
+            throw new IOException(
+                    "with --replay, standard input must begin with a line such as {\"reads\":[]}");
+        }
+    }
+
+    private static Credentials readLogin(BufferedReader in) throws IOException {
         return new Credentials(
                 requireNonNullElse(in.readLine(), ""), requireNonNullElse(in.readLine(), ""));
     }

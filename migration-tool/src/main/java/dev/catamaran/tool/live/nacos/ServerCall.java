@@ -48,6 +48,15 @@ public final class ServerCall {
         return new ServerCall(method, path, false);
     }
 
+    /** A caller's read, sent again. */
+    public static ServerCall replayed(String path, Map<String, String> parameters) {
+        // one client address at every server, since it selects a config's beta
+        ServerCall call = get(path).header("X-Forwarded-For", "127.0.2.1");
+        parameters.forEach(call::with);
+        // marks the call in an access log that has no user agents
+        return call.with("replay", "CATAMARAN_UPGRADE");
+    }
+
     static ServerCall get(String path) {
         return of("GET", path);
     }

@@ -58,7 +58,12 @@ public record ContentKey(Type type, String name) {
      * Empty for an encrypted config, which some releases list decrypted and others as it is stored.
      */
     public static String comparableMd5(ConfigKey config, String md5) {
-        return config.dataId().startsWith("cipher-") ? "" : md5;
+        return isEncrypted(config) ? "" : md5;
+    }
+
+    /** Whether Nacos hands this config to an encryption plugin. */
+    public static boolean isEncrypted(ConfigKey config) {
+        return config.dataId().startsWith("cipher-");
     }
 
     /** A short hash of this key with a config's MD5, or with an empty text. */

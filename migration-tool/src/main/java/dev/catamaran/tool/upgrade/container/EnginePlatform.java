@@ -5,7 +5,6 @@ import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.Nacos3Settings;
-import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
@@ -24,8 +23,10 @@ import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.platform.TrialClient;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
@@ -327,8 +328,14 @@ public abstract class EnginePlatform implements ServerControl {
             return;
         }
         docker(request, trial(address), "rm", "--force", "--volumes");
+        TrialClient.Exercise exercise =
+                context.trial()
+                        .begin(
+                                Member.parse(address).orElseThrow(),
+                                file.contextPath(),
+                                saved.settings(name(address)).report());
         try {
-            exerciseTrial(address, startTrial(request));
+            exerciseTrial(address, startTrial(request), exercise);
             provedTrials.add(definition);
         } catch (IOException e) {
             Optional<Container> trial = trial(address);
@@ -353,7 +360,7 @@ public abstract class EnginePlatform implements ServerControl {
         }
     }
 
-    private void exerciseTrial(String address, Member trial)
+    private void exerciseTrial(String address, Member trial, TrialClient.Exercise exercise)
             throws IOException, InterruptedException {
         ServerAddress server = new ServerAddress("http://" + trial, file.contextPath());
         long deadline = context.ticker().nowMs() + file.times().start().toMillis();
@@ -366,8 +373,7 @@ public abstract class EnginePlatform implements ServerControl {
             }
             context.ticker().pause(Duration.ofSeconds(1));
         }
-        SettingsReport settings = saved.settings(name(address)).report();
-        context.trial().exercise(server, Member.parse(address).orElseThrow(), settings);
+        exercise.run(server).forEach(line -> context.log().accept("  " + line));
     }
 
     @Override
@@ -417,6 +423,13 @@ public abstract class EnginePlatform implements ServerControl {
     @Override
     public Duration extraWriteGap() {
         return Duration.ofSeconds(5);
+    }
+
+    @Override
+    public String accessLog(String address) throws IOException, InterruptedException {
+        return engine(address)
+                .shell(existing(address))
+                .text(AccessLogScript.of(file.contextPath()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
+import dev.catamaran.tool.upgrade.node.Replay;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
@@ -22,8 +23,10 @@ import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The platform {@code hosts}: each call runs actions of the host scripts over ssh. */
 public final class HostsPlatform implements ServerControl {
@@ -161,15 +165,34 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-    public void prove(Request request) throws StepFailedException, InterruptedException {
+    public void prove(Request request)
+            throws IOException, StepFailedException, InterruptedException {
         Credentials admin = context.trial().admin();
         // on standard input, because arguments and files would show the password
         String login = admin.isNone() ? "" : admin.user() + "\n" + admin.password() + "\n";
         String option = context.trial().comparesContent() ? "" : "--no-compare";
+        String reads =
+                context.trial()
+                        .sample()
+                        .map(sample -> JsonMapper.shared().writeValueAsString(sample) + "\n")
+                        .orElse("");
         act(
                 request,
-                out -> out.write(login.getBytes(UTF_8)),
-                List.of("prove", Integer.toString(request.leastJava()), option));
+                out -> out.write((reads + login).getBytes(UTF_8)),
+                List.of(
+                        "prove",
+                        Integer.toString(request.leastJava()),
+                        option,
+                        reads.isEmpty() ? "" : "--replay"));
+        Path output = CommandProcess.logFile(context.job(), request.command(), request.address());
+        new String(Files.readAllBytes(output), UTF_8)
+                .lines()
+                .filter(line -> line.contains(Replay.SUMMARY))
+                .reduce((earlier, later) -> later)
+                .ifPresent(
+                        line ->
+                                context.log()
+                                        .accept("  " + request.address() + ": " + line.strip()));
     }
 
     @Override
@@ -365,6 +388,15 @@ public final class HostsPlatform implements ServerControl {
     public Set<String> databaseDigests() throws IOException, InterruptedException {
         return SchemaAnswer.digests(
                 at(file.addresses().get(0)).ask("schema", "check", "--json", "--digests"));
+    }
+
+    @Override
+    public String accessLog(String address) throws IOException, InterruptedException {
+        Output output = at(address).ask("access-log", AccessLogScript.of(file.contextPath()));
+        if (output.exitCode() != 0) {
+            throw new IOException(output.error());
+        }
+        return output.out();
     }
 
     @Override

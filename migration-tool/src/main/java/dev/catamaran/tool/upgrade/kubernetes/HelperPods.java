@@ -68,9 +68,14 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         api.delete(Kind.SECRET, name);
     }
 
-    /** Starts Nacos 2.x apart from the cluster, until it has served a login and a config. */
-    void prove(ContainerSettings settings, Member node, TrialClient client)
+    /**
+     * Starts Nacos 2.x apart from the cluster, until it has served a login and a config. Returns
+     * what was compared.
+     */
+    List<String> prove(ContainerSettings settings, Member node, TrialClient client)
             throws IOException, InterruptedException {
+        TrialClient.Exercise exercise =
+                client.begin(node, settings.contextPath(), settings.report());
         String name = templates.names().trial();
         String container = templates.workload().container();
         PodTemplates.WithSecret trial = templates.helper(name, settings.trial(), settings);
@@ -92,7 +97,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
                         }
                         return client.isReady(address) ? "" : "it does not answer";
                     });
-            client.exercise(address, node, settings.report());
+            return exercise.run(address);
         } catch (IOException e) {
             throw new IOException(
                     "the target with this node's settings: %s. Its log:\n%s"

@@ -23,6 +23,7 @@ import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -226,7 +227,9 @@ public final class KubernetesPlatform implements ServerControl {
         // the check has made sure that all pods have the same settings
         if (!proved) {
             Member node = Member.parse(request.address()).orElseThrow();
-            parts().helpers().prove(parts().settings(), node, context.trial());
+            parts().helpers()
+                    .prove(parts().settings(), node, context.trial())
+                    .forEach(line -> log.accept("  " + line));
             proved = true;
         }
     }
@@ -485,6 +488,12 @@ public final class KubernetesPlatform implements ServerControl {
                         + " the driver made keep an idle container until you delete them, one at a"
                         + " time."
                 : onDelete;
+    }
+
+    @Override
+    public String accessLog(String address) throws IOException, InterruptedException {
+        return api().shell(Kubernetes.pod(address), target.container())
+                .text(AccessLogScript.of(file.contextPath()));
     }
 
     @Override

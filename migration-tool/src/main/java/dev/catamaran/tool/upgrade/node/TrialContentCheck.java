@@ -2,12 +2,20 @@ package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,9 +77,36 @@ public final class TrialContentCheck {
      * @throws IOException if the trial server lacks anything, or cannot be read
      */
     public String requireIn(ServerAddress trial, Credentials login) throws IOException {
+        Source shown = source(trial.root().replaceFirst("^http://", ""), trial.context(), login);
+        boolean nacos3 = TrialStart.isNacos3(trial);
         return requireIn(
-                source(trial.root().replaceFirst("^http://", ""), trial.context(), login),
-                TrialStart.isNacos3(trial));
+                nacos3 ? () -> withUnmovedConfigs(shown.read(), trial, login) : shown, nacos3);
+    }
+
+    /** Adds the configs of the default namespace that Nacos 3.x lists, but has not moved yet. */
+    private static Content withUnmovedConfigs(Content shown, ServerAddress trial, Credentials login)
+            throws IOException {
+        Map<ContentKey, String> items = new HashMap<>(shown.items());
+        try (LiveServer server = new LiveServer(trial, login)) {
+            ConfigPages pages =
+                    new ConfigClient(server, ServerKind.ANY_WITH_V3).pagesOfAllNamespaces();
+            while (pages.hasNext()) {
+                for (ConfigPages.Row row : pages.next()) {
+                    items.putIfAbsent(
+                            new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()),
+                            row.md5());
+                }
+            }
+        }
+        return new Content(items, shown.unavailable(), shown.historyId());
+    }
+
+    /** The running server's configs; none if it cannot be read. */
+    List<ConfigKey> configs() {
+        return before.stream()
+                .flatMap(content -> content.items().keySet().stream())
+                .flatMap(key -> key.config().stream())
+                .toList();
     }
 
     String requireIn(Source trial, boolean nacos3) throws IOException {
@@ -80,16 +115,14 @@ public final class TrialContentCheck {
         }
         Content shown = trial.read();
         Set<ContentKey> differing = before.get().differingIn(shown, false);
-        if (nacos3) {
-            // its trial does not merge the default namespace, and it lists a column md5 that can be
-            // stale
-            differing.removeIf(
-                    key ->
-                            shown.md5(key, true).isPresent()
-                                    || key.config()
-                                            .filter(Content::isInMergedNamespace)
-                                            .isPresent());
-        }
+        // Nacos 3.x lists a column md5 that can be stale. Replay compares encrypted configs.
+        differing.removeIf(
+                key ->
+                        shown.md5(key, nacos3).isPresent()
+                                && (nacos3
+                                        || key.config()
+                                                .filter(ContentKey::isEncrypted)
+                                                .isPresent()));
         if (!differing.isEmpty()) {
             // a deletion between two pages hides another config, so a difference must show twice
             differing.retainAll(before.get().differingIn(trial.read(), false));
@@ -101,8 +134,7 @@ public final class TrialContentCheck {
                             .formatted(Baseline.some(differing), Content.STORE_DIFFERS));
         }
         if (nacos3) {
-            return "It has the running server's content by name. The default namespace was not"
-                    + " compared.";
+            return "It has the running server's content by name.";
         }
         return "It has the running server's %s."
                 .formatted(before.get().counts(shown, Content.WITHOUT_BETAS));

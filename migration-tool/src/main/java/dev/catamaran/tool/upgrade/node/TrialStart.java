@@ -11,6 +11,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.callers.ReadSample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Proves that a node's Nacos 2.x starts with the node's settings, Java and start script, and serves
@@ -26,13 +28,31 @@ import java.util.UUID;
  *
  * @param node the node's address in the member list, which names its test config
  * @param comparesContent whether it must also serve what the server at that address does
+ * @param sample the reads that both servers must answer alike; empty for no replay
  */
 public record TrialStart(
-        Path home, Path nacos, Member node, Path javaHome, Path workDir, boolean comparesContent) {
+        Path home,
+        Path nacos,
+        Member node,
+        Path javaHome,
+        Path workDir,
+        boolean comparesContent,
+        Optional<ReadSample> sample) {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(4);
     private static final Duration SERVE_LIMIT = Duration.ofSeconds(25);
     private static final Duration POLL = Duration.ofMillis(250);
+
+    /** A trial without a replay. */
+    TrialStart(
+            Path home,
+            Path nacos,
+            Member node,
+            Path javaHome,
+            Path workDir,
+            boolean comparesContent) {
+        this(home, nacos, node, javaHome, workDir, comparesContent, Optional.empty());
+    }
 
     /** Supplies an admin's login; asked only if logins are on. */
     @FunctionalInterface
@@ -76,20 +96,16 @@ public record TrialStart(
                         "logins are on. Give an admin's name and password on two lines of standard"
                                 + " input.");
             }
-            Optional<TrialContentCheck> content =
-                    comparesContent
-                            ? Optional.of(
-                                    TrialContentCheck.begin(node, copy.address().context(), login))
-                            : Optional.empty();
+            TrialComparison comparison =
+                    TrialComparison.begin(
+                            node, copy.address().context(), login, comparesContent, sample);
             copy.addData(home);
-            String compared = "";
+            List<String> compared;
             StartupLog log = new StartupLog(copy.logs(), copy.secrets());
             try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
                 awaitReady(server, copy.address(), log);
                 exercise(copy.address(), login, node);
-                if (content.isPresent()) {
-                    compared = " " + content.get().requireIn(copy.address(), login);
-                }
+                compared = comparison.requireIn(copy.address(), login, false);
             } catch (IOException e) {
                 copy.keepLogs();
                 throw new Failure(
@@ -98,11 +114,11 @@ public record TrialStart(
                                         node,
                                         log.redacted(String.valueOf(e.getMessage())),
                                         copy.logs()),
-                        log.tail());
+                        e instanceof Replay.AnswersDifferException ? List.of() : log.tail());
             }
             return "The target started with the settings of %s and served %s."
                             .formatted(node, login.isNone() ? "a config" : "a login and a config")
-                    + compared;
+                    + compared.stream().map("\n"::concat).collect(Collectors.joining());
         } catch (Refusal refusal) {
             throw new IOException(refusal.getMessage(), refusal);
         }
@@ -140,7 +156,7 @@ public record TrialStart(
         }
     }
 
-    private static ServerKind kind(LiveServer server) throws IOException {
+    static ServerKind kind(LiveServer server) throws IOException {
         String version = new ServerApi(server::probe, ServerKind.ANY_WITH_V3).state().version();
         return NacosReleases.is(version, NacosReleases::isNacos3)
                 ? ServerKind.ANY_WITH_V3

@@ -7,6 +7,7 @@ import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -77,6 +78,7 @@ public final class CommandTranslator implements Platform {
             case BACKUP_DATABASE -> control.dumpDatabase(request);
             case SCHEMA -> applySchema(request);
             case PROVE_NACOS2 -> {
+                sampleReads();
                 control.prove(request);
                 if (staged) {
                     control.proveMember(request);
@@ -131,6 +133,20 @@ public final class CommandTranslator implements Platform {
             case BACKUP_HOME, BEFORE_NODE, AFTER_NODE ->
                     new ProcessRunner(context.file(), context.directory(), context.job())
                             .run(request.command(), request.address(), step);
+        }
+    }
+
+    /** The logs are read anew, because the check may lie days back. All nodes share the sample. */
+    private synchronized void sampleReads() throws InterruptedException {
+        if (context.trial().needsSample()) {
+            context.trial()
+                    .select(
+                            AccessLog.read(
+                                            context.file().addresses(),
+                                            control::accessLog,
+                                            context.ticker()::nowMs,
+                                            context.log())
+                                    .calls());
         }
     }
 

@@ -4,18 +4,32 @@ import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.node.TrialContentCheck;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.callers.ReadSample;
+import dev.catamaran.tool.upgrade.node.Replay;
+import dev.catamaran.tool.upgrade.node.TrialComparison;
 import dev.catamaran.tool.upgrade.node.TrialStart;
+import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Tests a trial server over HTTP. */
 public class TrialClient {
     private final Credentials admin;
-    private final boolean comparesContent;
+    private final Set<String> accepted;
+    private volatile Optional<ReadSample> sample = Optional.empty();
 
-    public TrialClient(Credentials admin, boolean comparesContent) {
+    /** The test of a trial server that has become ready. */
+    public interface Exercise {
+        /** Returns what was compared, in lines. */
+        List<String> run(ServerAddress trial) throws IOException, InterruptedException;
+    }
+
+    public TrialClient(Credentials admin, Set<String> accepted) {
         this.admin = admin;
-        this.comparesContent = comparesContent;
+        this.accepted = accepted;
     }
 
     public Credentials admin() {
@@ -23,7 +37,21 @@ public class TrialClient {
     }
 
     public boolean comparesContent() {
-        return comparesContent;
+        return !accepted.contains(Content.STORE_DIFFERS) && !accepted.contains(Content.CHANGED);
+    }
+
+    boolean needsSample() {
+        return sample.isEmpty() && !accepted.contains(Replay.ANSWERS_DIFFER);
+    }
+
+    /** Chooses the reads to replay, without those whose change the operator has accepted. */
+    void select(List<LoggedCall> calls) {
+        sample = Optional.of(ReadSample.of(calls));
+    }
+
+    /** The reads to replay; empty if the operator has waived the replay. */
+    public Optional<ReadSample> sample() {
+        return sample;
     }
 
     public boolean isReady(ServerAddress trial) {
@@ -31,17 +59,23 @@ public class TrialClient {
     }
 
     /**
-     * On Derby a container's trial has an empty store of its own, and so neither users nor content.
+     * Reads the running server, which must precede the trial's start. On Derby a container's trial
+     * has an empty store of its own, and so neither users nor content.
      */
-    public void exercise(ServerAddress trial, Member node, SettingsReport settings)
-            throws IOException, InterruptedException {
+    public Exercise begin(Member node, String contextPath, SettingsReport settings)
+            throws IOException {
         boolean derby = Boolean.TRUE.equals(settings.derby());
-        Credentials login = settings.logins() && !derby ? admin : Credentials.NONE;
-        TrialStart.exercise(trial, login, node);
-        if (comparesContent && !derby) {
-            TrialContentCheck.begin(node, trial.context(), login)
-                    .requireReadable()
-                    .requireIn(trial, login);
+        Credentials login = settings.logins() ? admin : Credentials.NONE;
+        Credentials trialLogin = derby ? Credentials.NONE : login;
+        TrialComparison comparison =
+                TrialComparison.begin(
+                        node, contextPath, login, comparesContent() && !derby, sample);
+        if (comparison.content().isPresent()) {
+            comparison.content().get().requireReadable();
         }
+        return trial -> {
+            TrialStart.exercise(trial, trialLogin, node);
+            return comparison.requireIn(trial, trialLogin, false);
+        };
     }
 }

@@ -66,9 +66,8 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         String what = name.key() + " for " + address;
         try {
             awaitCommandOfKilledDriver();
-            Path logs = Files.createDirectories(folder.resolve("commands"));
-            Path log =
-                    logs.resolve((name.key() + "-" + address).replaceAll("[^\\w.-]", "_") + ".log");
+            Path log = logFile(folder, name, address);
+            Files.createDirectories(log.getParent());
             if (name == CommandName.PACK_RECORDS) {
                 Files.deleteIfExists(records());
             }
@@ -94,6 +93,12 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         } catch (IOException e) {
             throw new StepFailedException(what + " cannot be run: " + e.getMessage());
         }
+    }
+
+    /** Where a job keeps the output of a command. */
+    public static Path logFile(Path job, CommandName name, String address) {
+        return job.resolve("commands")
+                .resolve((name.key() + "-" + address).replaceAll("[^\\w.-]", "_") + ".log");
     }
 
     /** The export of the records that the current step of a job has saved from a running server. */

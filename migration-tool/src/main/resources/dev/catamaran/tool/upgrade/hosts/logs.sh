@@ -1,4 +1,4 @@
-# Tells why a server has ended.
+# Reads the servers' logs.
 # shellcheck shell=bash disable=SC2154,SC2016
 
 # Prints the errors and the last lines of the log on standard input. A wrong argument is named just
@@ -26,6 +26,11 @@ server_log() {
         as_user tail -n 400 "$dir/logs/$1.out"
         [[ $1 = catamaran* ]] || as_user tail -qn 400 "$nacos"/logs/{nacos.log,start.out,startup.log}
     } 2>/dev/null | excerpt || true
+}
+
+# access_log SCRIPT: reduces the running server's access log.
+access_log() {
+    as_user nice sh -c "$1" sh "/proc/$(pids_of nacos1 | sed -n 1p)"
 }
 
 # Prints "ended" and the end of the log if the process that was started has ended.

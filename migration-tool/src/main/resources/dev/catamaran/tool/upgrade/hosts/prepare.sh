@@ -79,15 +79,17 @@ back_up() {
         conf data || [ $? = 1 ] || { as_user rm -f "$file"; fail "the backup $file cannot be written"; }
 }
 
-# prove LEAST-JAVA OPTION
+# prove LEAST-JAVA OPTION REPLAY-OPTION
 prove() {
-    local runtime
+    local runtime help
     runtime=$(java_for "$1")
     if is_in_place && [[ $runtime = "$dir"/* ]]; then as_user cp -rfT "$java" "$home/java-17"; fi
-    # the Catamaran of a job that an earlier version began compares nothing, and lacks the option
-    [[ -z $2 || $(catamaran upgrade prove --help </dev/null) = *"$2"* ]] || set -- "$1" ''
+    # the Catamaran of a job that an earlier version began lacks these options, and takes no line of reads
+    help=$(catamaran upgrade prove --help </dev/null)
+    [[ $help = *"$2"* ]] || set -- "$1" '' "$3"
+    [[ $help = *"$3"* ]] || { read -r _; set -- "$1" "$2" ''; }
     catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" --java-home "$runtime" \
-        --work-dir "$dir/trial" ${2:+"$2"}
+        --work-dir "$dir/trial" ${2:+"$2"} ${3:+"$3"}
 }
 
 # require_replaceable LATER-SERVER: the check may lie days back, and backups have been written since.

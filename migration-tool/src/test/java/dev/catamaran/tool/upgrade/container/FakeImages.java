@@ -71,6 +71,9 @@ public record FakeImages(ScenarioRun run, int port) {
 
     /** Runs a script that changes nothing in its container. */
     public byte[] read(String image, FakeVolume data, String script) throws IOException {
+        if (script.contains("access-log.awk")) {
+            return new byte[0];
+        }
         if (script.contains("tar -c")) {
             requireSpace();
             return data.pack().getBytes(UTF_8);

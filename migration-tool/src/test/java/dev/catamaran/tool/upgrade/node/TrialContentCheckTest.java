@@ -34,6 +34,17 @@ class TrialContentCheckTest {
     }
 
     @Test
+    void aTrialOf3xMustHaveTheDefaultNamespace() {
+        Map<ContentKey, String> items =
+                Map.of(ContentKey.of(ContentKey.Type.CONFIG, List.of("", "G", "b.yaml")), "1");
+        assertThatThrownBy(
+                        () ->
+                                new TrialContentCheck(serving(items))
+                                        .requireIn(serving(Map.of()), true))
+                .hasMessageContaining("(default)/G/b.yaml");
+    }
+
+    @Test
     void anotherValueFailsUnlessItWasPublishedMeanwhile() throws IOException {
         TrialContentCheck.Source trial = serving(Map.of(CONFIG, "2", USER, ""));
         assertThatThrownBy(() -> content.requireIn(trial, false)).hasMessageContaining("a.yaml");

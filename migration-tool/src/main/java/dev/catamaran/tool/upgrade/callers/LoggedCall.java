@@ -1,0 +1,56 @@
+package dev.catamaran.tool.upgrade.callers;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A distinct request of one caller in an access log. It holds no secret.
+ *
+ * @param path the route below the context path
+ * @param parameters the decoded URL parameters that name the namespace, and for a GET what is read
+ * @param userAgent the product and its version; empty if unknown
+ * @param lastSeen when any caller with this user agent last sent the request
+ * @param count how often those callers sent it, in the part of the log that was read
+ */
+public record LoggedCall(
+        String method,
+        String path,
+        Map<String, String> parameters,
+        int status,
+        String address,
+        String userAgent,
+        Optional<Instant> lastSeen,
+        long count) {
+    private static final int CALLERS_NAMED = 5;
+
+    /** The namespace as the caller spelled it; empty if the URL names none. */
+    public String namespace() {
+        return Stream.of("tenant", "namespaceId", "namespace")
+                .filter(parameters::containsKey)
+                .findFirst()
+                .map(parameters::get)
+                .orElse("");
+    }
+
+    /** Such as {@code 10.0.0.5 (curl/8.1), last seen 2025-01-02T15:00:00Z}. */
+    public static String describeCallers(Collection<LoggedCall> calls) {
+        List<String> callers = calls.stream().map(LoggedCall::caller).distinct().sorted().toList();
+        int named = Math.min(callers.size(), CALLERS_NAMED);
+        return String.join(", ", callers.subList(0, named))
+                + (named < callers.size() ? " and " + (callers.size() - named) + " more" : "")
+                + calls.stream()
+                        .flatMap(call -> call.lastSeen.stream())
+                        .max(Comparator.naturalOrder())
+                        .map(time -> ", last seen " + time)
+                        .orElse("");
+    }
+
+    private String caller() {
+        return userAgent.isEmpty() ? address : address + " (" + userAgent + ")";
+    }
+}

@@ -1,0 +1,120 @@
+# Reduces an access log to its distinct calls. Logs hold tokens and passwords, so only listed
+# parameters are printed, and other fields only if they have the form of an address, a time or a product.
+#
+# Output, separated by tabs:
+#   call METHOD PATH QUERY STATUS AGENT TIME ADDRESSES COUNT
+#   end  LINES-UNDERSTOOD LINES-WITH-AN-AGENT
+BEGIN {
+    OFS = "\t"
+    MAX_SHAPES = 2000; MAX_CALLS = 5000; CALLS_PER_SHAPE = 100; ADDRESS_CHARS = 300
+    context = ENVIRON["CONTEXT"]
+    addAll("tenant namespaceId namespace", namespaces)
+    addAll("dataId group groupName tag serviceName clusters clusterName healthyOnly search show beta" \
+        " export exportV2 pageNo pageSize", readParameters)
+}
+
+function addAll(text, set,    words, i) {
+    for (i = split(text, words, " "); i > 0; i--) set[words[i]] = 1
+}
+
+function found(matches, text) { return matches ? substr(text, RSTART, RLENGTH) : "" }
+
+function userAgent(text) {
+    # These two HTTP libraries pose as browsers.
+    if (match(text, /PowerShell|Hutool/)) return found(1, text)
+    if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+)?|[A-Za-z][A-Za-z_-]*\/v?[0-9]+\.[0-9.]+)/)) return ""
+    return substr(found(1, text), 2, 60)
+}
+
+function isPeerRoute(path) {
+    return path ~ /^\/v1\/(cs\/communication|core\/cluster\/report|ns\/(distro|raft\/(beat|vote|datum|peer)))/ ||
+        path ~ /^\/v1\/ns\/(service\/(status|checksum)|operator\/server\/status)/
+}
+
+# The driver adapts a container's own probes.
+function isProbe() {
+    return agent ~ /^kube-probe/ ||
+        (ENVIRON["IN_CONTAINER"] != "" && path ~ /\/health/ && address ~ /^(127\.0\.0\.1|[0:]+1)$/)
+}
+
+# Without user agents, other calls could be those of a peer, the console or Catamaran.
+function isClientCall(path, query) {
+    return path ~ /^\/v[123]\/(client\/)?(cs\/configs?(\/listener)?|ns\/instance(\/beat|\/list)?)$/ &&
+        query !~ /&(search|show|beta|export|exportV2)=/
+}
+
+# Sets query to the parameters that may leave the node, and form to their names and the namespace.
+function reduceQuery(text,    pairs, count, i, at, name) {
+    query = form = ""
+    count = split(text, pairs, "&")
+    for (i = 1; i <= count && length(query) < 2000; i++) {
+        at = index(pairs[i], "=")
+        name = substr(pairs[i], 1, at - 1)
+        if (!(name in namespaces) && !(method == "GET" && name in readParameters)) continue
+        # A caller that joins its parameters wrongly puts its token into a value.
+        if (substr(pairs[i], at + 1) ~ /=|%3[Dd]/ || length(pairs[i]) > 1000) continue
+        query = query "&" pairs[i]
+        form = form "&" (name in namespaces ? pairs[i] : name)
+    }
+}
+
+# Each shape of call keeps its latest calls in a ring, so that a frequent shape displaces no rare one.
+function remember(shape, call,    slot) {
+    if (!(call in times)) {
+        if (!(shape in position) && shapes++ >= MAX_SHAPES) return
+        slot = position[shape] % CALLS_PER_SHAPE
+        if (calls >= MAX_CALLS && !((shape, slot) in ring)) slot = 0
+        position[shape] = slot + 1
+        if ((shape, slot) in ring) {
+            delete times[ring[shape, slot]]
+            delete counts[ring[shape, slot]]
+            delete addresses[ring[shape, slot]]
+        } else calls++
+        ring[shape, slot] = call
+    }
+    counts[call]++
+    times[call] = found(match($0, /[0-9][0-9]\/[A-Z][a-z][a-z]\/[0-9:]+ [-+][0-9]+/), $0)
+    if (!index(" " addresses[call], " " address " ")) {
+        addresses[call] = substr(address " " addresses[call], 1, ADDRESS_CHARS)
+        sub(/[^ ]+$/, "", addresses[call])
+    }
+}
+
+match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \/[!-~]* HTTP\/[0-9.]+/) {
+    before = " " substr($0, 1, RSTART - 1)
+    after = substr($0, RSTART + RLENGTH) " "
+    split(found(1, $0), request, " ")
+    if (!match(after, /^[^0-9A-Za-z]+(status[^0-9]+)?[1-5][0-9][0-9][^0-9.]/)) next
+    status = substr(after, RLENGTH - 3, 3) + 0
+    understood++
+    agent = userAgent(after before)
+    if (agent != "") withAgent++
+    if (agent ~ /^(Catamaran|Nacos-Server|Mozilla)/ || index(request[2], "CATAMARAN_UPGRADE")) next
+
+    method = request[1]
+    path = request[2]
+    sub(/[?;&=%].*/, "", path)
+    gsub(/\/\/+/, "/", path)
+    if (index(path, context "/") != 1 || length(path) > 200) next
+    path = substr(path, length(context) + 1)
+    if (path != "/") sub(/\/$/, "", path)
+    if (status >= 400 && !(status == 404 && method == "GET" && path ~ /\/cs\/configs?$/)) next
+    address = found(match(before, /[ "]([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+)/), before)
+    address = address == "" ? "unknown" : substr(address, 2, 45)
+    if (isPeerRoute(path) || isProbe() || path ~ /^\/catamaran\//) next
+    # Catamaran's timers on the nodes send no user agent.
+    if (agent == "" && request[3] == "HTTP/1.0" && method != "GET" && path ~ /\/switches$|\/configs?$/) next
+
+    reduceQuery(substr(request[2], index(request[2], "?") + 1))
+    # The pattern of Nacos's images before 3.0 ends with the status, the size and the duration.
+    if (after ~ /^[-" 0-9]*[0-9] $/ && !isClientCall(path, query)) next
+    remember(method OFS path OFS form OFS status OFS agent, method OFS path OFS query OFS status OFS agent)
+}
+
+END {
+    for (call in times) {
+        split(call, fields, OFS)
+        if (withAgent || isClientCall(fields[2], fields[3])) print "call", call, times[call], addresses[call], counts[call]
+    }
+    print "end", understood + 0, withAgent + 0
+}

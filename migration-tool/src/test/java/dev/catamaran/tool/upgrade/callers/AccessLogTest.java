@@ -1,0 +1,183 @@
+package dev.catamaran.tool.upgrade.callers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.container.BusyBox;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the nodes' script on logs, with this machine's tools and with BusyBox. */
+class AccessLogTest {
+    private static final Instant NOW = Instant.parse("2025-01-02T07:00:00Z");
+    private static final String READ = "GET /nacos/v1/cs/configs?group=G&dataId=";
+
+    @TempDir private Path root;
+    private String output = "";
+
+    private static String line(String request, int status, String rest) {
+        return "127.0.0.5 - - [02/Jan/2025:15:00:00 +0800] \"%s HTTP/1.1\" %d 12 3%s\n"
+                .formatted(request, status, rest);
+    }
+
+    private Path file(String name, String text) throws IOException {
+        return Files.writeString(
+                Files.createDirectories(root.resolve("my logs")).resolve(name), text);
+    }
+
+    private AccessLog read(boolean busyBox, String... lines)
+            throws IOException, InterruptedException {
+        Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("proc/1/fd")).resolve("7"),
+                file("access_log.2025-01-02.log", String.join("", lines)));
+        if (busyBox) {
+            output = BusyBox.in(root).text(AccessLogScript.of("/nacos"));
+        } else {
+            Process shell =
+                    new ProcessBuilder(
+                                    "sh",
+                                    "-c",
+                                    AccessLogScript.of("/nacos"),
+                                    "sh",
+                                    root + "/proc/1")
+                            .redirectErrorStream(true)
+                            .start();
+            output = new String(shell.getInputStream().readAllBytes(), UTF_8);
+            assertThat(shell.waitFor()).as(output).isZero();
+        }
+        return AccessLog.read(List.of("a:1"), node -> output, NOW::toEpochMilli, line -> {});
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsOnlyTheRecentCallsOfApplications(boolean busyBox) throws Exception {
+        String call = line(READ + "%E4%B8%AD&tenant=public", 200, " Nacos-Java-Client:v1.4.1 -");
+        file("access_log.2025-01-01.log", call.replace("02/Jan", "01/Jan"));
+        Files.setLastModifiedTime(file("access_log.2020-01-01.log", call), FileTime.fromMillis(0));
+        AccessLog log =
+                read(
+                        busyBox,
+                        line(READ + "old", 200, " curl/8.1 -").replace("2025", "2024"),
+                        line(READ + "own", 200, " Catamaran-Migrate -"),
+                        line(READ + "peer", 200, " Nacos-Server:1.4.3 -"),
+                        line(READ + "console", 200, " Mozilla/5.0 (X11) Chrome/120.0 -"),
+                        line(READ + "%zz", 200, " curl/8.1 -"),
+                        line("GET /nacos/v1/cs/communication/dataChange", 200, " Java/1.8.0 -"),
+                        line("GET /nacos/index.php", 404, " curl/8.1 -"),
+                        call.substring(0, 70) + "\n\0\0\0",
+                        call.replace("\n", "\r\n"));
+
+        assertThat(log.calls())
+                .containsExactly(
+                        new LoggedCall(
+                                "GET",
+                                "/v1/cs/configs",
+                                Map.of("group", "G", "dataId", "中", "tenant", "public"),
+                                200,
+                                "127.0.0.5",
+                                "Nacos-Java-Client:v1.4.1",
+                                Optional.of(NOW),
+                                2));
+        assertThat(log.notes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noSecretLeavesTheNode(boolean busyBox) throws Exception {
+        AccessLog log =
+                read(
+                        busyBox,
+                        line(
+                                "POST /nacos/v1/auth/login?username=SECRET&password=SECRET",
+                                200,
+                                " curl/8.1 -"),
+                        line("POST /nacos/v1/cs/configs?content=SECRET", 200, " curl/8.1 SECRET"),
+                        line(READ + "a&accessToken=SECRET", 200, " Bearer SECRET.SECRET curl/8.1"),
+                        line(READ + "b?accessToken=SECRET", 404, " SECRET -"),
+                        "SECRET "
+                                + line(
+                                        "GET /nacos/v1/ns/service/list;jsessionid=SECRET",
+                                        200,
+                                        " - -"));
+
+        assertThat(log.calls()).hasSize(5);
+        assertThat(output).doesNotContain("SECRET");
+    }
+
+    @Test
+    void aFloodOfDistinctCallsHidesNoRareOne() throws Exception {
+        StringBuilder text = new StringBuilder(line(READ + "rare&tenant=z", 200, " curl/8.1 -"));
+        for (int i = 0; i < 1000; i++) {
+            text.append(line(READ + i + "&tenant=" + i % 2, 200, " curl/8.1 -"));
+        }
+        List<LoggedCall> calls = read(false, text.toString()).calls();
+
+        assertThat(calls).hasSize(201);
+        assertThat(ReadSample.of(calls).reads())
+                .hasSize(ReadSample.LIMIT)
+                .anyMatch(read -> read.request().parameters().containsValue("rare"));
+    }
+
+    @Test
+    void theSampleHasNoCallWithAnEffect() throws Exception {
+        AccessLog log =
+                read(
+                        false,
+                        line("GET /nacos/v2/core/loader/reloadCurrent?count=0", 200, " curl/8.1 -"),
+                        line("DELETE /nacos/v1/cs/configs?dataId=a", 200, " curl/8.1 -"),
+                        line(READ + "&export=true", 200, " curl/8.1 -"),
+                        line(
+                                "GET /nacos/v1/ns/instance/list?serviceName=s&udpPort=5",
+                                200,
+                                " curl/8.1 -"));
+
+        assertThat(log.calls()).hasSize(4);
+        assertThat(ReadSample.of(log.calls()).reads())
+                .map(read -> read.request().toString())
+                .containsExactly("GET /v1/ns/instance/list?serviceName=s");
+    }
+
+    @Test
+    void withoutUserAgentsOnlyTheRoutesOfSdksCount() throws Exception {
+        AccessLog log =
+                read(
+                        false,
+                        line(READ + "a", 200, ""),
+                        line(READ + "b&replay=CATAMARAN_UPGRADE", 200, ""),
+                        line(READ + "&search=blur", 200, ""),
+                        line("GET /nacos/v1/console/namespaces", 200, ""));
+
+        assertThat(log.calls()).map(call -> call.parameters().get("dataId")).containsExactly("a");
+        assertThat(log.notes()).singleElement().asString().contains("no user agents");
+    }
+
+    @Test
+    void allGapsShareOneNote() throws Exception {
+        read(false, "200;/nacos/v1/cs/configs;GET\n");
+        AccessLog.Source source =
+                node ->
+                        switch (node) {
+                            case "a:1" -> output;
+                            case "b:1" -> "Welcome!\n";
+                            default -> throw new IOException("no awk");
+                        };
+
+        assertThat(
+                        AccessLog.read(List.of("a:1", "b:1", "c:1"), source, () -> 0, line -> {})
+                                .notes())
+                .singleElement()
+                .asString()
+                .contains("unknown pattern", "no access log was found at b:1", "no awk");
+    }
+}

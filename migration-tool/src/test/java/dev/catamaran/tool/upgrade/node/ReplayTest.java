@@ -1,0 +1,165 @@
+package dev.catamaran.tool.upgrade.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.callers.ReadSample;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ReplayTest {
+    private final Server running = new Server();
+    private final Server trial = new Server();
+
+    ReplayTest() throws IOException {
+        running.configs.put("a", "one");
+    }
+
+    /** Serves the default namespace, but only under the empty ID unless it takes any. */
+    private static final class Server {
+        final Map<String, String> configs = new ConcurrentHashMap<>();
+        final HttpServer http =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        final LiveServer client =
+                new LiveServer(
+                        new ServerAddress("http://127.0.0.1:" + http.getAddress().getPort(), ""),
+                        Credentials.NONE);
+        volatile boolean takesAnyTenant = true;
+        volatile String lastModified = "1";
+
+        Server() throws IOException {
+            http.createContext("/v1/cs/configs", this::serve);
+            http.start();
+        }
+
+        private void serve(HttpExchange exchange) throws IOException {
+            String query = exchange.getRequestURI().getQuery();
+            String dataId = query.replaceFirst(".*dataId=([^&]*).*", "$1");
+            String body = "true";
+            switch (exchange.getRequestMethod()) {
+                case "POST" ->
+                        configs.put(
+                                dataId,
+                                new String(exchange.getRequestBody().readAllBytes(), UTF_8)
+                                        .replace("content=", ""));
+                case "DELETE" -> configs.remove(dataId);
+                default ->
+                        body =
+                                takesAnyTenant || query.contains("tenant=&")
+                                        ? configs.getOrDefault(dataId, "")
+                                        : "";
+            }
+            exchange.getResponseHeaders().add("Last-Modified", lastModified);
+            exchange.sendResponseHeaders(body.isEmpty() ? 404 : 200, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+            exchange.close();
+        }
+    }
+
+    private static final class VirtualTime implements Ticker {
+        private long nowMs;
+
+        @Override
+        public long nowMs() {
+            return nowMs;
+        }
+
+        @Override
+        public void pause(Duration duration) {
+            nowMs += duration.toMillis();
+        }
+
+        @Override
+        public Runnable repeat(Duration interval, Runnable task) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        for (Server server : List.of(running, trial)) {
+            server.client.close();
+            server.http.stop(0);
+        }
+    }
+
+    private Replay begin(ConfigKey... stored) throws IOException {
+        ReadRequest logged = ReadRequest.of(new ConfigKey("public", "G", "a"));
+        return new Replay(
+                running.client,
+                new ReadSample(List.of(new ReadSample.Read(logged, "called by 127.0.0.5"))),
+                List.of(stored),
+                new VirtualTime());
+    }
+
+    private String compare(Replay replay, boolean inTrial)
+            throws IOException, InterruptedException {
+        ServerKind kind = ServerKind.ANY_WITH_V1;
+        return replay.compare(
+                new ConfigClient(running.client, kind), trial.client, kind, key -> inTrial);
+    }
+
+    @Test
+    void anotherStatusIsRefusedWithItsCallerAndRemedy() throws Exception {
+        assertThatThrownBy(() -> compare(begin(), true))
+                .hasMessageContainingAll(
+                        "dataId=a&group=G&tenant=public gets 404 instead of 200; called by"
+                                + " 127.0.0.5",
+                        "--accept answers-differ");
+
+        trial.configs.put("a", "one");
+        assertThat(compare(begin(), true)).contains("1 of 1");
+    }
+
+    @Test
+    void ciphertextIsRefusedThoughNoLogHasTheRead() {
+        running.configs.put("cipher-aes-db", "hunter2");
+        trial.configs.putAll(Map.of("a", "one", "cipher-aes-db", "2retnuh"));
+
+        assertThatThrownBy(() -> compare(begin(new ConfigKey("shop", "G", "cipher-aes-db")), true))
+                .hasMessageContainingAll("cipher-aes-db", "other content", "encryption plugin")
+                .hasMessageNotContainingAny("hunter2", "2retnuh");
+    }
+
+    @Test
+    void aPublishDuringTheTrialIsNoDifferenceEvenIfItWasReverted() throws Exception {
+        Replay replay = begin();
+        trial.configs.put("a", "two");
+        assertThatThrownBy(() -> compare(replay, true)).hasMessageContaining("other content");
+
+        running.configs.put("a", "three");
+        assertThat(compare(replay, true)).contains("no difference");
+
+        running.configs.put("a", "one");
+        running.lastModified = "2";
+        assertThat(compare(replay, true)).contains("no difference");
+    }
+
+    @Test
+    void aTrialWithoutTheDefaultNamespaceMustStillTakeItsSpelling() throws Exception {
+        assertThat(compare(begin(), false)).contains("1 of 1");
+
+        trial.takesAnyTenant = false;
+        assertThatThrownBy(() -> compare(begin(), false))
+                .hasMessageContaining("404 instead of 200");
+        assertThat(trial.configs).isEmpty();
+    }
+}
