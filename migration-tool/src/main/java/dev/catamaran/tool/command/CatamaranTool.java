@@ -47,8 +47,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 "Upgrades a running Nacos to 2.5 or 3.x, with its services, configs and users.",
         synopsisSubcommandLabel = "VERB",
         subcommands = {
-            RehearseCommand.class,
             UpgradeCommand.class,
+            RehearseCommand.class,
             StatusCommand.class,
             PhaseCommand.class,
             HoldCommand.class,
@@ -75,7 +75,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = {
             "",
             "Exit codes: 0 done, 1 failed, 2 wrong usage, 3 refused (nothing changed),",
-            "4 outcome unknown (check before you repeat it), 5 FINALIZED not confirmed.",
+            "4 outcome unknown (check before you repeat it), 5 a step was not confirmed.",
             "doctor, upgrade check and bridge report exit with 3 if they find something.",
             "",
             "A member is started with: catamaran serve --help"

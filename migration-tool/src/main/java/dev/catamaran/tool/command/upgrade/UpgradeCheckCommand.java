@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
             "",
             "It checks the cluster and, on each host, rights, Java, disk, memory, ports, the"
                 + " running server's settings and the database. For that it copies Catamaran and"
-                + " Nacos 2.x there. No server is changed. Every upgrade begins with the same"
+                + " the target there. No server is changed. Every upgrade begins with the same"
                 + " check."
         },
         footer = {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "[VERB]",
         description = {
             "Upgrades a running Nacos, one server at a time: a cluster from 1.x or 2.x to 2.5, and"
-                    + " on to 3.x, or a single server to 2.5.",
+                    + " on to 3.x, or a single server straight to 2.5 or 3.x.",
             "",
             "FILE comes from upgrade init. The driver checks everything first, watches the cluster"
                 + " during every step, and undoes a step that does harm. If the run stops for any"

@@ -54,10 +54,13 @@ import picocli.CommandLine.Spec;
             "Writes the upgrade file for a running cluster or single server, which is only read.",
             "",
             "With --ssh it finds each server's home, user, Java and unit, and the file needs no"
-                    + " commands. Without it, the file has example commands that you adapt.",
+                    + " commands.",
             "",
-            "For containers of docker run, give the two images and --container, or --member with"
-                    + " --ssh for other machines.",
+            "For containers, give the two images and --compose, --statefulset, --deployment or"
+                    + " --container. For docker run on other machines, give --member and --ssh"
+                    + " instead.",
+            "",
+            "With --member alone, the file has example commands that you adapt.",
             "",
             "A single server, and a cluster of 2.2.3 or later, go straight to 2.5, 3.0 or 3.1. An"
                     + " older cluster goes to 2.5 first; name 3.x with --then."
@@ -71,7 +74,8 @@ import picocli.CommandLine.Spec;
             "      --to-image nacos/nacos-server:v2.5.1",
             "  catamaran upgrade init --statefulset nacos --image catamaran:0.3.0 \\",
             "      --to-image nacos/nacos-server:v2.5.1",
-            "  catamaran upgrade init --member 10.0.0.1:8848 --for compose",
+            "  catamaran upgrade init --compose compose.yaml --image catamaran:0.3.0 \\",
+            "      --to-image nacos/nacos-server:v2.5.1",
             "",
             "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
         })
@@ -82,7 +86,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--member",
             paramLabel = "ADDRESS",
-            description = "Any server of the cluster, as HOST:PORT or a URL.")
+            description = "Any running Nacos server, as HOST:PORT or a URL.")
     private String member = "";
 
     @Option(

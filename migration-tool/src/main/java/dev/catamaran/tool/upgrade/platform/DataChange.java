@@ -6,14 +6,23 @@ import java.util.stream.Stream;
 
 /** An action of {@code catamaran upgrade home}, on the data of a stopped server. */
 public enum DataChange {
+    /** Prepares the data of Nacos 1.x for a member, by moving away what 1.3.1 and 1.3.2 left. */
     FOR_CATAMARAN,
+    /** Rewrites the raft logs, so that a later release can open them. */
     REBUILD_LOGS,
+    /** Returns the data from Nacos 2.x to the member, in an undo. */
     BACK_FROM_NACOS2,
+    /** Writes {@code data/naming} to standard output, in a rollback to 1.x. */
     PACK,
+    /** Replaces {@code data/naming} with the leader's output of {@link #PACK}. */
     UNPACK,
+    /** Moves a member's state and raft logs away, so that Nacos 1.x can start on the home. */
     FOR_NACOS1,
+    /** Saves the old release's data for a rollback, and gives the target a converted copy. */
     SET_ASIDE,
+    /** Gives the old release a copy of the target's Derby database, with the newer configs. */
     RETURN_DERBY,
+    /** Restores the data that {@link #SET_ASIDE} saved, and moves the target's data away. */
     PUT_BACK;
 
     /** The arguments of {@code catamaran}. */
