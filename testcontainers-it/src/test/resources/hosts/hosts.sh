@@ -15,6 +15,7 @@
 #                               linked logs, and a unit that requires Nacos's or else a cron watchdog
 #       bash=DIR                DIR/bin/bash, such as conda-forge's 4.4, becomes /bin/bash
 #       filter=both|iptables    iptables removes nft
+#       nginx=no|apart|host     this machine's nginx balances the ports 18848 and 19848, at 10.42.0.3 or on host 1
 #       timezone=ZONE           serverTimezone of the database URL (UTC); MySQL itself runs in UTC
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
@@ -332,6 +333,39 @@ start_servers() {
     done
 }
 
+# Timeouts and retries are nginx's defaults.
+start_nginx() {
+    local home=$dir/nginx
+    [ "$nginx" = apart ] || home=$dir/host1/root/opt/nginx
+    mkdir -p "$home/logs"
+    cp "$(command -v nginx)" /usr/lib/nginx/modules/ngx_stream_module.so "$home"
+    cat >"$home/nginx.conf" <<CONFIG
+load_module ngx_stream_module.so;
+user www-data;
+pid pid;
+error_log logs/error.log;
+events {}
+http {
+    access_log off;
+    $(printf '%s_temp_path temp; ' client_body proxy fastcgi uwsgi scgi)
+    proxy_max_temp_file_size 0;
+    upstream nacos { $(printf "server $NET.1%d:8848; " 1 2 3)}
+    server { listen 18848; location / { proxy_pass http://nacos; } }
+}
+stream {
+    upstream nacos { $(printf "server $NET.1%d:9848; " 1 2 3)}
+    server { listen 19848; proxy_pass nacos; }
+}
+CONFIG
+    if [ "$nginx" = apart ]; then
+        add_namespace lb $NET.3
+        nsenter --net="/run/netns/$name-lb" "$home/nginx" -p "$home/" -c nginx.conf -e stderr
+    else
+        wait_for 120 "systemd of host 1" on 1 systemctl is-active dbus.socket
+        on 1 systemd-run --unit=nginx --service-type=forking /opt/nginx/nginx -p /opt/nginx/ -c nginx.conf -e stderr
+    fi
+}
+
 # call METHOD PATH CURL-OPTION...: at host 1, as the admin
 call() {
     run curl --noproxy '*' -fsSm 20 -H "Authorization: Bearer $token" -X "$1" "http://$NET.11:8848/nacos/v1/$2" "${@:3}"
@@ -410,7 +444,7 @@ knows_peers() {
 
 up() {
     nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
-    mode=cluster storage=mysql earlier='' aged=no hardened=no bash='' filter=both
+    mode=cluster storage=mysql earlier='' aged=no hardened=no bash='' filter=both nginx=no
     for option in "$@"; do
         case $option in
         nacos=* | earlier=* | java8=* | java17=* | mysql=* | bash=*)
@@ -422,6 +456,7 @@ up() {
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
         filter=both | filter=iptables) filter=${option#*=} ;;
+        nginx=no | nginx=apart | nginx=host) nginx=${option#*=} ;;
         setting=?*=*) settings+=("${option#*=}") ;;
         *) fail "unknown option $option; run hosts.sh without arguments for help" ;;
         esac
@@ -458,6 +493,7 @@ up() {
     done
     declare -p java8 java17 hardened HOSTS >"$dir/boot-options"
     [ "$mode/$storage" = standalone/derby ] || start_mysql
+    [ "$nginx" = no ] || start_nginx
     start_servers "${earlier:-$nacos}"
     [ -z "$earlier" ] || grow
     [ "$aged" = no ] || age
@@ -489,6 +525,8 @@ down() {
         remove_cgroups "$n"
         [ ! -e "/run/netns/$name-$n" ] || ip netns delete "$name-$n"
     done
+    if pid=$(own_pid "$dir/nginx/pid"); then kill "$pid"; fi
+    [ ! -e "/run/netns/$name-lb" ] || ip netns delete "$name-lb"
     [ ! -e "/run/netns/$name-app" ] || ip netns delete "$name-app"
     [ ! -e "/run/netns/$name" ] || ip netns delete "$name"
     rm -rf "$dir/mysql" "/run/$name.sock" "/run/$name.sock.lock"

@@ -17,6 +17,21 @@ final class ClientFence {
 
     private static final Duration RENEWAL = TrafficControl.TIMEOUT.dividedBy(4);
 
+    /** The lifetime of the rules that delay writes. */
+    private static final Duration DELAY = Duration.ofSeconds(6);
+
+    private static final Duration DELAY_RENEWAL = Duration.ofMillis(3_500);
+
+    /** Linux sends a dropped packet again after about 3, 7, 13 and 27 s. */
+    private static final Duration DELAY_LIMIT = Duration.ofSeconds(12);
+
+    private static final Duration DELAY_POLL = Duration.ofMillis(200);
+
+    /** Makes a server leave or join its cluster. */
+    interface MembershipChange {
+        void make() throws StepFailedException, InterruptedException;
+    }
+
     private final Observer observer;
     private final TrafficControl traffic;
 
@@ -82,6 +97,66 @@ final class ClientFence {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
+        }
+    }
+
+    boolean canDelayWrites(String node) {
+        return !unusable.contains(node) && traffic.canDelayWrites(node);
+    }
+
+    /**
+     * Delays clients' HTTP naming writes from before a change until the servers have all followed
+     * it.
+     */
+    void delayWrites(MembershipChange change, Observer.Check followed)
+            throws StepFailedException, InterruptedException {
+        Ticker ticker = observer.ticker();
+        long beganMs = ticker.nowMs();
+        long endMs = beganMs + DELAY_LIMIT.toMillis();
+        setDelay(DELAY.toSeconds());
+        observer.log().accept("  delaying HTTP naming writes");
+        Runnable stopExtending =
+                ticker.repeat(
+                        DELAY_RENEWAL,
+                        () -> {
+                            long secondsLeft = (endMs - ticker.nowMs()) / 1000;
+                            if (ticker.nowMs() - beganMs >= DELAY_RENEWAL.toMillis()
+                                    && secondsLeft > 0) {
+                                setDelay(Math.min(secondsLeft, DELAY.toSeconds()));
+                            }
+                        });
+        try {
+            change.make();
+            List<String> problems = problemsOf(followed);
+            while (!problems.isEmpty() && ticker.nowMs() < endMs) {
+                observer.pause(DELAY_POLL);
+                problems = problemsOf(followed);
+            }
+            problems.forEach(problem -> observer.warn("some writes may fail: " + problem));
+        } finally {
+            stopExtending.run();
+            setDelay(0);
+        }
+        observer.log()
+                .accept("  writes flow again after %d ms".formatted(ticker.nowMs() - beganMs));
+    }
+
+    private static List<String> problemsOf(Observer.Check check)
+            throws StepFailedException, InterruptedException {
+        try {
+            return check.problems();
+        } catch (IOException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void setDelay(long seconds) {
+        try {
+            traffic.delayWrites(Duration.ofSeconds(seconds));
+        } catch (IOException e) {
+            observer.warn("the delay of writes cannot be changed: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

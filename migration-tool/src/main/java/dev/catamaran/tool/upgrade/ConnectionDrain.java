@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,6 +28,9 @@ final class ConnectionDrain {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
     private static final Duration MOVE_LIMIT = Duration.ofSeconds(8);
+
+    /** A Java client that has no other server reconnects without a pause until this one stops. */
+    private static final Duration MOVE_STALL = Duration.ofSeconds(4);
 
     /** A Java client registers again within 3 s, and its server replicates that 1 s later. */
     private static final Duration REGISTRATION = Duration.ofSeconds(5);
@@ -132,10 +137,26 @@ final class ConnectionDrain {
                             CALL_LIMIT,
                             () -> client().instanceCount(server)));
         }
-        return observer.poll("clients to move", MOVE_LIMIT, () -> move(plan)).isEmpty();
+        AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
+        AtomicLong progressMs = new AtomicLong();
+        observer.poll(
+                "clients to move",
+                MOVE_LIMIT,
+                () -> {
+                    long readMs = observer.ticker().nowMs();
+                    int count = move(plan);
+                    if (count < left.getAndSet(count)) {
+                        progressMs.set(readMs);
+                    }
+                    return count == 0 || readMs - progressMs.get() >= MOVE_STALL.toMillis()
+                            ? List.of()
+                            : List.of(count + " are left");
+                });
+        return left.get() == 0;
     }
 
-    private List<String> move(Function<Map<String, List<String>>, List<ClientMove>> plan)
+    /** Returns how many clients still had to move. */
+    private int move(Function<Map<String, List<String>>, List<ClientMove>> plan)
             throws IOException, StepFailedException, InterruptedException {
         extendHold();
         List<ClientMove> moves = plan.apply(connections());
@@ -145,7 +166,7 @@ final class ConnectionDrain {
                 moves.stream().filter(one -> !moved.contains(one.connection())).toList();
         client().move(unasked);
         unasked.forEach(one -> moved.add(one.connection()));
-        return moves.isEmpty() ? List.of() : List.of(moves.size() + " are left");
+        return moves.size();
     }
 
     private void guardEdits(List<String> servers) throws StepFailedException, InterruptedException {

@@ -26,6 +26,14 @@ public interface RestartClient {
     /** Has a server of 2.x or 3.x notice at its next report that a peer refuses connections. */
     void probeStoppedPeer(String address, String peer) throws IOException;
 
+    /** Whether a Nacos server counts a peer as down, and so forwards no write to it. */
+    boolean seesDown(String address, String peer) throws IOException;
+
+    /**
+     * Has a server of 2.x or 3.x count a started peer as up, and returns whether that will last.
+     */
+    boolean markUp(String address, String peer) throws IOException;
+
     /** Has a member relay no config call to this server; an empty one ends that. */
     void avoidUpstream(String member, String server) throws IOException;
 

@@ -28,6 +28,9 @@ final class RestartSequence {
     /** A server acknowledges an ephemeral write one second before it replicates it. */
     private static final Duration REPLICATION = Duration.ofSeconds(2);
 
+    /** The same without a margin, which the call that then isolates the server adds. */
+    private static final Duration REPLICATION_WHILE_DELAYED = Duration.ofMillis(1_100);
+
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
 
     /** Nacos reads its users and roles every 15 s. */
@@ -110,15 +113,19 @@ final class RestartSequence {
             fence.restrict(node, Access.PEERS);
             configsBeforeStop = new CatchUp(observer, gate, node).configs();
             if (server.runs().test(observer.cluster().node(node))) {
-                vacate(node);
+                boolean vacated = vacate(node);
                 if (!isUndo()) {
                     new ExpiryPause(observer, job).saveForNextStart(node);
                     // the drain has taken time, and a second stop could cost the majority
                     observer.awaitState(
                             "the other nodes to be ready", cluster -> cluster.unreadyBesides(node));
                 }
-                // a member hands over its last writes and its raft groups by itself
-                if (!server.isMember()) {
+                // the peers of an isolated server would not hear that its last gRPC clients have
+                // left
+                if (vacated && delaysWrites(node)) {
+                    leave(node);
+                } else if (!server.isMember()) {
+                    // a member hands over its last writes and its raft groups by itself
                     handOver(node);
                 }
             }
@@ -127,7 +134,7 @@ final class RestartSequence {
         job.stop(server, node);
         // without a refusal, the peers would only begin their count of failures anew
         if (stopsNow && !server.isMember() && !server.isNacos1() && job.refusesWhileStopped()) {
-            hastenDetection(node);
+            hastenDetection(observer.state(), node);
         }
         try {
             // clients that ignored the request to move have lost their connections only now
@@ -139,8 +146,7 @@ final class RestartSequence {
     }
 
     /** Until its peers count a stopped server as down, they forward HTTP writes to it. */
-    private void hastenDetection(String node) {
-        ClusterState cluster = observer.state();
+    private void hastenDetection(ClusterState cluster, String node) {
         List<String> peers = new ArrayList<>(cluster.runningBesides(Software.NACOS_2, node));
         peers.addAll(cluster.runningBesides(Software.NACOS_3, node));
         for (String peer : peers) {
@@ -152,10 +158,13 @@ final class RestartSequence {
         }
     }
 
-    private void vacate(String node) throws IOException, StepFailedException, InterruptedException {
+    /** Returns whether all gRPC clients have left. */
+    private boolean vacate(String node)
+            throws IOException, StepFailedException, InterruptedException {
         try {
             if (drain.begin(connections -> ClientMove.draining(node, connections))) {
                 drain.finish();
+                return true;
             }
         } catch (StepFailedException failed) {
             // a server that is being taken back may be too broken to help
@@ -163,6 +172,91 @@ final class RestartSequence {
                 throw failed;
             }
             observer.warn("%s stops without a drain: %s".formatted(node, failed.getMessage()));
+        }
+        return false;
+    }
+
+    /** Members take every write themselves, so only Nacos servers need to agree on the owners. */
+    private static List<String> nacosPeers(ClusterState cluster, String node) {
+        return cluster.where(peer -> peer.release().isPresent() && !peer.address().equals(node));
+    }
+
+    private boolean delaysWrites(String node) {
+        return fence.canDelayWrites(node) && !nacosPeers(observer.state(), node).isEmpty();
+    }
+
+    /**
+     * Has the peers count a running server as down while writes wait. A stop would take too long
+     * for that.
+     */
+    private void leave(String node) throws StepFailedException, InterruptedException {
+        ClusterState cluster = observer.state();
+        List<String> peers = nacosPeers(cluster, node);
+        Optional<String> successor = cluster.nextLeaderAfter(node);
+        List<String> groups =
+                successor.stream()
+                        .flatMap(
+                                next ->
+                                        cluster.groupsLedBy(node).stream()
+                                                .filter(cluster.node(next).leaders()::containsKey))
+                        .toList();
+        fence.delayWrites(
+                () -> {
+                    long replicatedAtMs =
+                            observer.ticker().nowMs() + REPLICATION_WHILE_DELAYED.toMillis();
+                    for (String group : groups) {
+                        try {
+                            moveLeader(node, group, successor.orElseThrow());
+                        } catch (IOException e) {
+                            observer.warn(
+                                    "persistent writes may wait for an election: "
+                                            + e.getMessage());
+                        }
+                    }
+                    observer.pause(Duration.ofMillis(replicatedAtMs - observer.ticker().nowMs()));
+                    fence.restrict(node, Access.ISOLATED);
+                    hastenDetection(cluster, node);
+                },
+                () -> {
+                    for (String peer : peers) {
+                        if (!observer.cluster().restarts().seesDown(peer, node)) {
+                            return List.of(peer + " still forwards to " + node);
+                        }
+                    }
+                    if (!groups.isEmpty()) {
+                        // a server looks up the new leader only every 5 to 10 s
+                        writeThroughEveryOwner(peers);
+                    }
+                    return List.of();
+                });
+    }
+
+    /** Has the peers count a started server as up while writes wait. */
+    private void join(String node, List<String> peers)
+            throws StepFailedException, InterruptedException {
+        fence.delayWrites(
+                () -> fence.restrict(node, Access.PEERS),
+                () -> {
+                    List<String> problems = new ArrayList<>();
+                    for (String peer : peers) {
+                        if (!observer.cluster().restarts().markUp(peer, node)) {
+                            problems.add(peer + " has not reached " + node);
+                        }
+                    }
+                    // a cold server's first write can outlast the 2 s that a forwarding peer waits
+                    writeThroughEveryOwner(peers.subList(0, 1));
+                    return problems;
+                });
+    }
+
+    /** The canaries have consecutive addresses, so each server owns one. */
+    private void writeThroughEveryOwner(List<String> peers) throws IOException {
+        for (Canary canary : Canary.ofGate(observer.file())) {
+            if (canary.kind() == Canary.Kind.PERSISTENT) {
+                for (String peer : peers) {
+                    observer.cluster().write(peer, canary, "owners");
+                }
+            }
         }
     }
 
@@ -189,11 +283,7 @@ final class RestartSequence {
                         return List.of();
                     }
                     for (String group : cluster.groupsLedBy(node)) {
-                        observer.log()
-                                .accept(
-                                        "  moving the leader of %s to %s"
-                                                .formatted(group, successor.get()));
-                        observer.cluster().restarts().transferLeader(node, group, successor.get());
+                        moveLeader(node, group, successor.get());
                     }
                     return cluster.where(other -> other.leaders().containsValue(node)).stream()
                             .map(other -> other + " takes it for a leader")
@@ -202,13 +292,29 @@ final class RestartSequence {
                 "persistent writes may wait for an election when " + node + " stops");
     }
 
+    private void moveLeader(String node, String group, String successor) throws IOException {
+        observer.log().accept("  moving the leader of %s to %s".formatted(group, successor));
+        observer.cluster().restarts().transferLeader(node, group, successor);
+    }
+
     /** Starts a server out of its clients' reach, and waits for its first answer. */
     void start(ManagedServer server, String node)
             throws IOException, StepFailedException, InterruptedException {
         Observer.Check answers = job.answersAs(server, node);
+        // after a kill, the server may have joined already
+        List<String> waitingPeers =
+                isCluster()
+                                && !server.isMember()
+                                && !server.isNacos1()
+                                && !job.hasBegun(server.start(), node)
+                                && fence.canDelayWrites(node)
+                        ? nacosPeers(observer.state(), node)
+                        : List.of();
         if (server.isMember()) {
             // a member refuses what it cannot answer yet, and holds the writes that must wait
             fence.open(node);
+        } else if (!waitingPeers.isEmpty()) {
+            fence.restrict(node, Access.STARTING);
         } else if (isCluster() && server.isNacos3()) {
             // It answers its peers over gRPC long before its HTTP port opens. They would count it
             // as up, and forward HTTP writes to it.
@@ -222,6 +328,21 @@ final class RestartSequence {
         job.start(server.start(), server.stop(), node, answers);
         fence.renew();
         watcher.follow(server.start(), node);
+        if (!waitingPeers.isEmpty()) {
+            // Its own reports begin 5 s after its port opens, and its first answer can take that
+            // long.
+            // A port that is open from the start is Docker's proxy.
+            RestartClient client = observer.cluster().restarts();
+            Observer.Check listens =
+                    client.canConnect(node)
+                            ? answers
+                            : () ->
+                                    client.canConnect(node)
+                                            ? List.of()
+                                            : List.of("its HTTP port is closed");
+            job.awaitStart(server.start(), node, listens);
+            join(node, waitingPeers);
+        }
         job.awaitStart(server.start(), node, answers);
     }
 

@@ -21,7 +21,14 @@ public interface TrafficControl {
         /** As {@link #PEERS}, but other servers cannot open gRPC connections. Raft goes on. */
         HTTP_PEERS,
         /** Only the driver reaches the HTTP port. Raft and gRPC between servers go on. */
-        DRIVER
+        DRIVER,
+        /** As {@link #DRIVER}, and other servers cannot open gRPC connections. Raft goes on. */
+        STARTING,
+        /**
+         * The server neither takes nor sends member reports, and the driver can only read. Raft
+         * goes on.
+         */
+        ISOLATED
     }
 
     /**
@@ -47,6 +54,14 @@ public interface TrafficControl {
             throws IOException, InterruptedException {
         return false;
     }
+
+    /** Whether writes can be delayed for this server. Known once it has been restricted. */
+    default boolean canDelayWrites(String address) {
+        return false;
+    }
+
+    /** Delays clients' HTTP naming writes at all servers for this long from now; zero ends that. */
+    default void delayWrites(Duration time) throws IOException, InterruptedException {}
 
     /** Tells the operator what will be done to keep clients away, or what its absence costs. */
     default List<String> describe() throws InterruptedException {

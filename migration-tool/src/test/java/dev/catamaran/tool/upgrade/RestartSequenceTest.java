@@ -57,6 +57,34 @@ class RestartSequenceTest {
         assertThat(cluster.restarts.probed).as("each stop, at both peers").hasSize(6);
     }
 
+    private Result rollWithDelays() {
+        cluster.dropsCalls = false;
+        cluster.restarts.delaysWrites = true;
+        return run.upgrade();
+    }
+
+    @Test
+    void writesWaitAtEachStopAndReturnUntilThePeersAgree() {
+        assertEnds(run, rollWithDelays(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(cluster.restarts.delaysMs).hasSize(6);
+        assertThat(cluster.restarts.delaysMs.get(0)).isBetween(4_000L, 5_000L);
+    }
+
+    @Test
+    void writesFlowAgainIfThePeersNeverAgree() {
+        cluster.restarts.detectionMs = 600_000;
+        assertEnds(run, rollWithDelays(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(cluster.restarts.delaysMs.get(0)).isBetween(12_000L, 13_000L);
+    }
+
+    @Test
+    void aServerThatKeepsGrpcClientsIsNotIsolated() {
+        cluster.restarts.clientsIgnoreMoves = true;
+        run.until = Optional.of("roll-1");
+        assertThat(rollWithDelays().outcome()).isEqualTo(Outcome.PAUSED);
+        assertThat(cluster.restarts.delaysMs).as("only the return").hasSize(1);
+    }
+
     @Test
     void aStartingServerKnowsOfThePauseBeforeItsLeaderReachesIt() {
         cluster.dropsCalls = false;

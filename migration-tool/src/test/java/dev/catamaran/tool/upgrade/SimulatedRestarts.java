@@ -11,6 +11,8 @@ import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,6 +64,15 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     /** How long the clients take to register again after a move. */
     long registrationMs = 4_000;
 
+    /** The length of each delay of writes. */
+    final List<Long> delaysMs = new ArrayList<>();
+
+    /** How long the peers take to count an isolated server as down. */
+    long detectionMs = 4_000;
+
+    boolean delaysWrites;
+    long delayedUntilMs;
+    private long delayedSinceMs = -1;
     boolean hasFilter = true;
     boolean filterLocksOutDriver;
     boolean grpcIsBlocked;
@@ -132,7 +143,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                     machine == cluster.leader && !anyAcknowledgesRefusals(),
                     "a leader was stopped");
             cluster.forbid(
-                    filters() && access(address) != Access.DRIVER, "a stopping server took writes");
+                    filters()
+                            && access(address) != Access.DRIVER
+                            && access(address) != Access.ISOLATED,
+                    "a stopping server took writes");
             List<String> others =
                     nacosServers().stream().filter(other -> !other.equals(address)).toList();
             connections(address).forEach(id -> reconnect(id, others.get(0)));
@@ -154,7 +168,8 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
             cluster.forbid(
                     filters()
                             && machine.version.startsWith("3.")
-                            && access(machine.address) != Access.HTTP_PEERS,
+                            && access(machine.address) != Access.HTTP_PEERS
+                            && access(machine.address) != Access.STARTING,
                     "peers forwarded writes to a Nacos 3.x before its HTTP port was open");
             configsCurrentAtMs.put(machine.address, machine.answersAtMs + 8_000);
         }
@@ -189,9 +204,44 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                             && !hasLeftOldRaft(address)
                             && !refusingWrites.contains(address),
                     "writes were forwarded to the old raft");
+            boolean ownersChange =
+                    access != access(address)
+                            && (access == Access.ISOLATED
+                                    || (access(address) == Access.STARTING
+                                            && access == Access.PEERS));
+            cluster.forbid(
+                    ownersChange && delayedUntilMs <= cluster.nowMs(),
+                    "the owners changed while writes flowed");
             setAccess(address, access);
         }
         return hasFilter;
+    }
+
+    @Override
+    public boolean canDelayWrites(String address) {
+        return delaysWrites;
+    }
+
+    @Override
+    public void delayWrites(Duration time) {
+        cluster.forbid(time.toSeconds() > 6, "a delay would outlive a killed driver by over 6 s");
+        delayedUntilMs = cluster.nowMs() + time.toMillis();
+        if (time.isZero()) {
+            delaysMs.add(cluster.nowMs() - delayedSinceMs);
+            delayedSinceMs = -1;
+        } else if (delayedSinceMs < 0) {
+            delayedSinceMs = cluster.nowMs();
+        }
+    }
+
+    @Override
+    public boolean seesDown(String address, String peer) {
+        return access(peer) == Access.ISOLATED && cluster.nowMs() >= delayedSinceMs + detectionMs;
+    }
+
+    @Override
+    public boolean markUp(String address, String peer) {
+        return access(peer) == Access.PEERS;
     }
 
     void setAccess(String address, Access access) {
@@ -219,7 +269,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     @Override
     public void probeStoppedPeer(String address, String peer) throws IOException {
-        cluster.forbid(canConnect(peer), "a running server was reported");
+        cluster.forbid(
+                canConnect(peer) && access(peer) != Access.ISOLATED,
+                "a running server was reported");
         probed.add(List.of(cluster.reach(address).address, peer));
     }
 

@@ -150,6 +150,7 @@ public final class Simulation implements JobStore {
                             size == 1 ? Way.SINGLE : Way.ROLLING,
                             List.of(),
                             true,
+                            true,
                             Optional.empty(),
                             file.rateLimit());
         }

@@ -45,6 +45,8 @@ abstract class ClusterRun {
 
     private static final Duration REQUEST_LIMIT = Duration.ofMinutes(10);
 
+    private static final Pattern AFTER_PREFLIGHT = Pattern.compile("(?s)] preflight:.*? done in ");
+
     private static final Duration UNDO_LIMIT = Duration.ofSeconds(30);
 
     /** Nacos rereads many settings while it runs, but Tomcat reads this one only at its start. */
@@ -263,6 +265,8 @@ abstract class ClusterRun {
         if (row.has("kill")) {
             killDriver();
         }
+        AtomicLong preflightEnded = new AtomicLong(from);
+        AtomicLong rollBegan = new AtomicLong(Recording.NEVER);
         String output =
                 driver.expect(
                                 0,
@@ -271,6 +275,18 @@ abstract class ClusterRun {
                                             && !probedInJraft
                                             && allInJraft(figures().since(from))) {
                                         onceInJraft();
+                                    }
+                                    if (row.hasNginx()) {
+                                        String text = running.text();
+                                        if (row.isRolling()
+                                                && AFTER_PREFLIGHT.matcher(text).find()) {
+                                            preflightEnded.compareAndSet(
+                                                    from, System.currentTimeMillis());
+                                        }
+                                        if (row.isStaged() && text.contains("] roll-1:")) {
+                                            rollBegan.compareAndSet(
+                                                    Recording.NEVER, System.currentTimeMillis());
+                                        }
                                     }
                                     whileUpgrading(running);
                                 },
@@ -288,9 +304,19 @@ abstract class ClusterRun {
             request(Workload.END_HEAVY);
             hasRecordings = true;
         }
-        judge("to " + release, period(Judge.Period.STAGED), from);
+        // until then, Nacos 2.1.2 and 2.2 drop replicas of live clients by themselves
+        judge("to " + release, period(Judge.Period.STAGED), preflightEnded.get());
         if (row.has("no-miss")) {
-            Judge.missed(figures().since(from), 0).forEach(softly::fail);
+            Judge.missed(figures().since(preflightEnded.get()), 0).forEach(softly::fail);
+        }
+        if (row.hasNginx()) {
+            Figures firstJob = figures().since(from).before(rollBegan.get());
+            figures().since(from).failedCalls().forEach(call -> note("failed call: " + call));
+            addToMatrix("the first job", firstJob);
+            note(
+                    "the first job: %d failed calls; the slowest call took %d ms"
+                            .formatted(firstJob.failedCalls().size(), firstJob.slowestCallMs()));
+            Judge.failedCalls(period(Judge.Period.STAGED), firstJob).forEach(softly::fail);
         }
         return output;
     }
@@ -490,6 +516,8 @@ abstract class ClusterRun {
         List<String> command =
                 new ArrayList<>(
                         List.of("curl", "--noproxy", "*", "-sSm", "20", "http://" + server + path));
+        // the check must not take the test for an application
+        command.addAll(List.of("-A", "Catamaran-Test"));
         command.addAll(List.of(options));
         return Hosts.execute(asOperator(command));
     }

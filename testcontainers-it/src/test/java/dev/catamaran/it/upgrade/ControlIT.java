@@ -25,7 +25,15 @@ class ControlIT {
     private static HostsSetup hosts(String id, String way, String from, String to, String option)
             throws IOException {
         return new HostsSetup(
-                new Scenario(id, "hosts-separate", way, "forward", from, to, "", List.of(option)));
+                new Scenario(
+                        id,
+                        "hosts-separate",
+                        way,
+                        "forward",
+                        from,
+                        to,
+                        "",
+                        List.of(option.split(" ", -1))));
     }
 
     /** The control of the rollbacks: it measures what Nacos 1.x loses without Catamaran. */
@@ -74,7 +82,17 @@ class ControlIT {
         "2.5.1,3.0.3,logins=file"
     })
     void plainRoll(String version, String target, String option) throws IOException {
-        HostsSetup run = hosts("plain-" + version, "rolling", version, target, option);
+        rollByHand(hosts("plain-" + version, "rolling", version, target, option + " aftermath"));
+    }
+
+    /** The control of the row {@code hosts-nginx-2.1.2}. */
+    @Test
+    void nginxWithAPlainRoll() throws IOException {
+        rollByHand(hosts("plain-nginx", "rolling", "2.1.2", "2.5.2", "stock nginx=apart"));
+    }
+
+    private static void rollByHand(HostsSetup run) throws IOException {
+        String target = run.row.to();
         run.measure(
                 () -> {
                     run.addGrpcApplications();
@@ -88,9 +106,11 @@ class ControlIT {
                     run.noteRestarts(from);
                     run.audit();
                     run.noteFigures("the roll", from);
-                    run.awaitAftermath();
-                    run.audit();
-                    run.noteFigures("with five more minutes", from);
+                    if (run.row.has("aftermath")) {
+                        run.awaitAftermath();
+                        run.audit();
+                        run.noteFigures("with five more minutes", from);
+                    }
                     run.assertRelease(target);
                 });
     }

@@ -26,6 +26,19 @@ record Figures(List<Observation> observations) {
         return new Figures(where(one -> one.from() >= time));
     }
 
+    Figures before(long time) {
+        return new Figures(where(one -> one.from() < time));
+    }
+
+    /** An upper bound, since a deployment's two calls are timed together. */
+    long slowestCallMs() {
+        Set<Kind> calls = Set.of(Kind.DEPLOYMENT, Kind.PERSISTENT_WRITE, Kind.CONFIG_PUBLISH);
+        return where(one -> calls.contains(one.kind())).stream()
+                .mapToLong(one -> one.to() - one.from())
+                .max()
+                .orElse(0);
+    }
+
     List<Observation> all(Kind kind) {
         return where(one -> one.kind() == kind);
     }
@@ -191,6 +204,7 @@ record Figures(List<Observation> observations) {
         }
         addProblems(lines, "wrong configs at a client", Kind.CONFIG_WRONG);
         lines.add("failed SDK calls: " + failedCalls().size());
+        lines.add("slowest SDK call: %d ms".formatted(slowestCallMs()));
         addFailures(lines, "configs read wrong", Kind.CONFIG_READ);
         addFailures(lines, "config publishes failed", Kind.CONFIG_PUBLISH);
         addFailures(lines, "audits with a stale config listener", Kind.CONFIG_DELIVERY);

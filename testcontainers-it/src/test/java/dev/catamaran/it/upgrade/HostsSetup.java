@@ -35,6 +35,9 @@ final class HostsSetup extends ClusterRun {
         for (String release : row.releases()) {
             Supplies.archive(release);
         }
+        if (row.hasNginx()) {
+            Supplies.requireRootAnd("nginx");
+        }
         hosts = new Hosts(folder.resolve("hosts"));
         oldServers = new HostsProcesses(hosts);
         numbers = row.isSingle() ? List.of(1) : Hosts.NUMBERS;
@@ -51,7 +54,8 @@ final class HostsSetup extends ClusterRun {
         for (String option : row.options()) {
             switch (option.split("=", -1)[0]) {
                 case "aged", "hardened" -> options.add(option + "=yes");
-                case "logins", "start", "storage", "timezone", "filter" -> options.add(option);
+                case "logins", "start", "storage", "timezone", "filter", "nginx" ->
+                        options.add(option);
                 case "earlier" ->
                         options.add(
                                 "earlier=" + Supplies.archive(row.value("earlier").orElseThrow()));
@@ -88,6 +92,17 @@ final class HostsSetup extends ClusterRun {
     @Override
     List<String> servers() {
         return Hosts.SERVERS.subList(0, numbers.size());
+    }
+
+    @Override
+    List<String> endpoints() {
+        return row.value("nginx")
+                .map(
+                        where ->
+                                List.of(
+                                        (where.equals("host") ? Hosts.ip(1) : "10.42.0.3")
+                                                + ":18848"))
+                .orElse(servers());
     }
 
     @Override

@@ -110,6 +110,14 @@ final class Judge {
         return violations;
     }
 
+    /**
+     * With delayed writes no call may fail in a roll, and one in a staged upgrade. Lists them all.
+     */
+    static List<String> failedCalls(Period period, Figures figures) {
+        List<String> failed = figures.failedCalls();
+        return failed.size() > (period == Period.STAGED ? 1 : 0) ? failed : List.of();
+    }
+
     /** The consumers that missed more instance-seconds per 100 steady instances than allowed. */
     static List<String> missed(Figures figures, double allowed) {
         List<String> violations = new ArrayList<>();

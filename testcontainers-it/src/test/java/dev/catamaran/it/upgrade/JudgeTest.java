@@ -38,6 +38,17 @@ class JudgeTest {
     }
 
     @Test
+    void onlyAStagedUpgradeMayFailOneCall() {
+        Figures one = new Figures(List.of(seen(Kind.DEPLOYMENT, 7, "refused")));
+        Figures two = new Figures(List.of(seen(Kind.DEPLOYMENT, 7, "refused", "reset")));
+        assertThat(Judge.failedCalls(Judge.Period.ROLL, one))
+                .containsExactly("00:00:00.000 DEPLOYMENT : refused");
+        assertThat(Judge.failedCalls(Judge.Period.STAGED, one)).isEmpty();
+        assertThat(Judge.failedCalls(Judge.Period.STAGED, two)).hasSize(2);
+        assertThat(one.slowestCallMs()).isEqualTo(7);
+    }
+
+    @Test
     void endedInstancesAreOnlyReported() {
         assertThat(violationsWith(seen(Kind.ENDED_LISTED, 1, "a"))).isEmpty();
     }

@@ -30,7 +30,7 @@ public record Scenario(
     private static final String COMMON_OPTIONS =
             "stock|heavy|http-only|no-miss|paused-job|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
-            "aged|hardened|old-bash|old-file|faults|aftermath|restart|(logins|start|storage|timezone|filter|earlier)=.+";
+            "aged|hardened|old-bash|old-file|faults|aftermath|restart|(logins|start|storage|timezone|filter|earlier|nginx)=.+";
 
     public Scenario {
         String platformOptions =
@@ -123,6 +123,10 @@ public record Scenario(
 
     boolean isSingle() {
         return way.equals("single");
+    }
+
+    boolean hasNginx() {
+        return value("nginx").isPresent();
     }
 
     boolean hasLogins() {

@@ -218,12 +218,17 @@ final class Workload {
         deploy(background, Observation.HTTP, List.of(provider));
         background.repeat(CHANGE_PAUSE, this::publish);
         background.repeat(writePause, this::writePersistent);
-        endpoints.forEach(
+        List<NacosApi> read =
+                row.hasNginx()
+                        ? Stream.concat(servers.stream(), endpoints.stream()).toList()
+                        : endpoints;
+        // members' lists have stricter rules, and nginx does not tell whose list it returns
+        List<NacosApi> listed = row.hasNginx() && row.isStaged() ? servers : read;
+        listed.forEach(
                 server ->
                         background.repeat(
                                 Duration.ofMillis(heavy ? 400 : 1_000), () -> poll(server)));
-        endpoints.forEach(
-                server -> background.repeat(Duration.ofSeconds(1), () -> readConfig(server)));
+        read.forEach(server -> background.repeat(Duration.ofSeconds(1), () -> readConfig(server)));
     }
 
     private void deploy(Background background, String protocol, List<NacosClient> clients) {

@@ -154,16 +154,46 @@ public record ClusterApi(Transport transport, ServerKind kind) {
     public void probeOverHttp(String peer) throws IOException {
         for (JsonNode entry : get(kind.isV3() ? NODES_V3 : NODES).path("data")) {
             Node node = Node.of(entry);
-            List<JsonNode> flags =
-                    Stream.of(entry, entry.at("/abilities/remoteAbility"))
-                            .filter(holder -> holder.path(GRPC_REPORTS).asBoolean(false))
-                            .toList();
             // a report would mark a peer that is down as up again
-            if (node.address().equals(peer) && !node.state().equals("DOWN") && !flags.isEmpty()) {
-                flags.forEach(holder -> ((ObjectNode) holder).put(GRPC_REPORTS, false));
+            if (node.address().equals(peer)
+                    && !node.state().equals("DOWN")
+                    && turnOffGrpcReports(entry)) {
                 report(entry);
             }
         }
+    }
+
+    /**
+     * Has this server count a started peer as up, and returns whether that will last. Only the
+     * server's own successful report resets its count of failures. Until then, a gRPC client that
+     * has not yet reconnected would mark the peer as down again, so that report goes over HTTP.
+     */
+    public boolean markUp(String peer) throws IOException {
+        for (JsonNode entry : get(kind.isV3() ? NODES_V3 : NODES).path("data")) {
+            Node node = Node.of(entry);
+            if (node.address().equals(peer)) {
+                boolean down = node.state().equals("DOWN");
+                if (!down
+                        && (entry.path("failAccessCnt").asInt(0) == 0
+                                || entry.findValue(GRPC_REPORTS) == null)) {
+                    return true;
+                }
+                if (turnOffGrpcReports(entry) || down) {
+                    report(entry);
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether they were on. */
+    private static boolean turnOffGrpcReports(JsonNode entry) {
+        List<JsonNode> flags =
+                Stream.of(entry, entry.at("/abilities/remoteAbility"))
+                        .filter(holder -> holder.path(GRPC_REPORTS).asBoolean(false))
+                        .toList();
+        flags.forEach(holder -> ((ObjectNode) holder).put(GRPC_REPORTS, false));
+        return !flags.isEmpty();
     }
 
     /** Nacos 3.x takes reports only from servers, but its admin API does the same. */

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * @param deployment empty for the platform {@code commands}, the only one with more than hooks
  * @param via for the rolling way, the archives or images of the releases before the target
  * @param packetFilter whether the driver may keep clients away from a server by a packet filter
+ * @param delayWrites whether that filter may delay HTTP naming writes while a server leaves or
+ *     returns
  * @param then the archive or image of a Nacos 3.x to which a second job rolls on
  * @param rateLimit the most calls per second to one server
  */
@@ -31,6 +33,7 @@ public record UpgradeFile(
         Way way,
         List<String> via,
         boolean packetFilter,
+        boolean delayWrites,
         Optional<String> then,
         int rateLimit) {
     public static final int DEFAULT_RATE_LIMIT = 500;
@@ -90,6 +93,7 @@ public record UpgradeFile(
                 Optional.empty(),
                 Way.STAGED,
                 List.of(),
+                false,
                 false,
                 Optional.empty(),
                 DEFAULT_RATE_LIMIT);
@@ -176,6 +180,7 @@ public record UpgradeFile(
                                 Way.ROLLING,
                                 List.of(),
                                 packetFilter,
+                                delayWrites,
                                 Optional.empty(),
                                 rateLimit));
     }

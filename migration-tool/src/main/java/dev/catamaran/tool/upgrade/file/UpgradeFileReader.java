@@ -44,6 +44,7 @@ public final class UpgradeFileReader {
                     "allow-missing",
                     "on-harm",
                     "packet-filter",
+                    "delay-writes",
                     "platform",
                     "commands",
                     "hooks",
@@ -152,7 +153,8 @@ public final class UpgradeFileReader {
                 deployment,
                 way,
                 via(keys.get("via"), deployment),
-                packetFilter(keys.get("packet-filter"), deployment),
+                filterSwitch(keys.get("packet-filter"), deployment),
+                filterSwitch(keys.get("delay-writes"), deployment),
                 then(keys.get("then"), way, deployment),
                 rateLimit(keys.get("rate-limit")));
     }
@@ -192,7 +194,8 @@ public final class UpgradeFileReader {
                 : Compose.text(value, Compose.IMAGE, "an image, as NAME:TAG");
     }
 
-    private static boolean packetFilter(@Nullable YamlValue value, Optional<Deployment> deployment)
+    /** Reads a switch that only a platform with a packet filter can turn on. */
+    private static boolean filterSwitch(@Nullable YamlValue value, Optional<Deployment> deployment)
             throws InvalidFileException {
         if (value == null) {
             return false;

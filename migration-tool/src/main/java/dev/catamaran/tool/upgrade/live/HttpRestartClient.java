@@ -97,6 +97,16 @@ record HttpRestartClient(
     }
 
     @Override
+    public boolean seesDown(String address, String peer) throws IOException {
+        return "DOWN".equals(nodes.apply(address).members().get(peer));
+    }
+
+    @Override
+    public boolean markUp(String address, String peer) throws IOException {
+        return nodes.apply(address).cluster().markUp(peer);
+    }
+
+    @Override
     public void avoidUpstream(String member, String server) throws IOException {
         nodes.apply(member).admin().post("/upstream", Map.of("writes", "auto", "avoid", server));
     }

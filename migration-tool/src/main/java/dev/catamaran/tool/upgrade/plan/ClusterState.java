@@ -89,7 +89,8 @@ public record ClusterState(List<NodeState> nodes) {
      */
     public Optional<String> nextLeaderAfter(String address) {
         boolean safe =
-                node(address).runsNacos2OrLater()
+                (node(address).runsNacos2OrLater()
+                                || node(address).phase().equals(Phase.FINALIZED.name()))
                         && oldestRelease()
                                 .filter(NacosReleases::acknowledgesRefusedWrites)
                                 .isEmpty();

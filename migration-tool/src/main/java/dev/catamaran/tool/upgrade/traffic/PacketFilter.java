@@ -1,26 +1,34 @@
 package dev.catamaran.tool.upgrade.traffic;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.catamaran.tool.live.HostNames;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Controls traffic with {@code filter.sh} and {@code timer.sh}, on hosts and in local containers.
  */
-public record PacketFilter(UpgradeFile file, PacketFilter.Nodes nodes) implements TrafficControl {
+public final class PacketFilter implements TrafficControl {
 
     private static final String NO_FILTER = "none";
+    private static final String OPEN = "everyone";
 
     private static final String COST =
             "clients can reach a server while it stops and starts. For some seconds they may then"
@@ -45,37 +53,133 @@ public record PacketFilter(UpgradeFile file, PacketFilter.Nodes nodes) implement
         Set<String> peers() throws IOException, InterruptedException;
     }
 
+    private final UpgradeFile file;
+    private final Nodes nodes;
+
+    /** What was seen at each node that has a packet filter. */
+    private final Map<String, Balancers> balancers = new ConcurrentHashMap<>();
+
+    private final Set<String> probed = ConcurrentHashMap.newKeySet();
+
+    public PacketFilter(UpgradeFile file, Nodes nodes) {
+        this.file = file;
+        this.nodes = nodes;
+    }
+
     @Override
     public boolean restrict(String address, Access access)
             throws IOException, InterruptedException {
-        return file.packetFilter()
-                && !call(address, access.name().toLowerCase(Locale.ROOT)).equals(NO_FILTER);
+        if (!file.packetFilter()) {
+            return false;
+        }
+        boolean opens = access == Access.EVERYONE;
+        Set<String> peers = opens ? Set.of() : nodes.peers();
+        if (call(
+                        address,
+                        address,
+                        new Rules("", access.name().toLowerCase(Locale.ROOT), TIMEOUT, peers))
+                .equals(NO_FILTER)) {
+            return false;
+        }
+        if (!opens) {
+            probeOnce();
+        }
+        // an isolated server refuses proxies by itself
+        for (String node : access == Access.ISOLATED ? List.<String>of() : file.addresses()) {
+            if (!balancersAt(node).proxyUsers().isEmpty()) {
+                call(
+                        node,
+                        address,
+                        new Rules(
+                                "_to" + (file.addresses().indexOf(address) + 1),
+                                opens ? OPEN : "proxy",
+                                TIMEOUT,
+                                Set.of()));
+            }
+        }
+        return true;
     }
 
-    /** Returns the program that filters, or {@link #NO_FILTER}. */
-    private String call(String address, String action) throws IOException, InterruptedException {
-        Optional<Network> network = nodes.network(address);
+    @Override
+    public boolean canDelayWrites(String address) {
+        // the rules that isolate a server would also silence another one on its host
+        return file.delayWrites()
+                && balancers.keySet().stream().map(node -> member(node).host()).distinct().count()
+                        == file.nodes().size()
+                && !balancersAt(address).hasFloatingAddress();
+    }
+
+    @Override
+    public void delayWrites(Duration time) throws IOException, InterruptedException {
+        Rules rules =
+                time.isZero()
+                        ? new Rules("_delay", OPEN, TIMEOUT, Set.of())
+                        : new Rules("_delay", "delay", time, nodes.peers());
+        if (Parallel.map(file.addresses(), file.nodes().size(), node -> call(node, node, rules))
+                .contains(NO_FILTER)) {
+            throw new IOException("a node has no packet filter");
+        }
+    }
+
+    private void probeOnce() throws IOException, InterruptedException {
+        for (String node : file.addresses()) {
+            if (!probed.contains(node) && nodes.network(node).isPresent()) {
+                probe(node);
+            }
+        }
+    }
+
+    /** Returns the program that would filter, or {@link #NO_FILTER}. */
+    private String probe(String node) throws IOException, InterruptedException {
+        List<String> words =
+                List.of(call(node, node, new Rules("", "probe", TIMEOUT, Set.of())).split(" ", -1));
+        if (!words.get(0).equals(NO_FILTER)) {
+            balancers.put(node, new Balancers(words));
+        }
+        probed.add(node);
+        return words.get(0);
+    }
+
+    private Balancers balancersAt(String node) {
+        return balancers.getOrDefault(node, new Balancers(List.of()));
+    }
+
+    private static Member member(String address) {
+        return Member.parse(address).orElseThrow();
+    }
+
+    /** The suffix ends the name of the rules' table. */
+    private record Rules(String suffix, String action, Duration lifetime, Set<String> peers) {}
+
+    /** Runs {@code filter.sh} at a node, for the server at an address. */
+    private String call(String node, String address, Rules rules)
+            throws IOException, InterruptedException {
+        Optional<Network> network = nodes.network(node);
         if (network.isEmpty()) {
             return NO_FILTER;
         }
-        Member server = Member.parse(address).orElseThrow();
-        return network.get()
-                .shell()
-                .call(
-                        "filter.sh",
-                        Map.of(
-                                "action",
-                                action,
-                                "pid",
-                                network.get().pid(),
-                                "port",
-                                Integer.toString(server.port()),
-                                "seconds",
-                                Long.toString(TIMEOUT.toSeconds()),
-                                "driver",
-                                ownAddress(server),
-                                "peers",
-                                action.equals("everyone") ? "" : String.join(" ", nodes.peers())));
+        Member server = member(address);
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("action", rules.action());
+        variables.put("seconds", Long.toString(rules.lifetime().toSeconds()));
+        variables.put("pid", network.get().pid());
+        variables.put("name", "catamaran_" + server.port() + rules.suffix());
+        variables.put(
+                "address",
+                file.way() == Way.SINGLE ? "" : HostNames.resolve(server.host()).getHostAddress());
+        variables.put("port", Integer.toString(server.port()));
+        variables.put(
+                "ports",
+                file.addresses().stream()
+                        .map(one -> "" + member(one).port())
+                        .distinct()
+                        .collect(joining(" ")));
+        variables.put("context", file.contextPath());
+        variables.put("driver", ownAddress(server));
+        variables.put("peers", String.join(" ", rules.peers()));
+        variables.put("proxies", Balancers.PROXIES);
+        variables.put("proxy_users", String.join(" ", balancersAt(node).proxyUsers()));
+        return network.get().shell().call("filter.sh", variables);
     }
 
     /** The source address of the driver's calls. Connecting a UDP socket sends nothing. */
@@ -100,24 +204,40 @@ public record PacketFilter(UpgradeFile file, PacketFilter.Nodes nodes) implement
         List<String> notes = new ArrayList<>();
         for (String address : file.addresses()) {
             try {
-                String program = call(address, "probe");
+                String program = probe(address);
                 int port = Member.parse(address).orElseThrow().port();
                 notes.add(
                         program.equals(NO_FILTER)
                                 ? "No packet filter can be had for %s, so %s To prevent that, install nftables or iptables, and allow sudo."
                                         .formatted(address, COST)
-                                : "While a server is replaced, %s rules named catamaran_%d refuse its clients at the ports %d and %d. They expire %d s after the driver has died. packet-filter: false turns them off."
+                                : "While a server is replaced, %s rules named catamaran_%d refuse its clients at the ports %d and %d, except applications on this machine and HTTP clients on the servers' hosts. They expire %d s after the driver has died. packet-filter: false turns them off."
                                         .formatted(
                                                 program,
                                                 port,
                                                 port,
                                                 port + 1000,
                                                 TIMEOUT.toSeconds()));
+                notes.addAll(balancersAt(address).describe(address));
             } catch (IOException e) {
                 notes.add(
                         "The packet filter of %s cannot be tried (%s). Without one, %s"
                                 .formatted(address, e.getMessage(), COST));
             }
+        }
+        notes.addAll(
+                Balancers.describeLocal(
+                        ProcessHandle.allProcesses()
+                                .flatMap(process -> process.info().commandLine().stream())));
+        if (file.way() != Way.SINGLE) {
+            notes.add(
+                    file.addresses().stream().anyMatch(this::canDelayWrites)
+                            ? "When a server leaves or returns, HTTP naming writes wait for up to 7"
+                                    + " s, rarely 14 s. A caller with a shorter timeout fails, and"
+                                    + " its write can arrive late. delay-writes: false turns that"
+                                    + " off."
+                            : "Some HTTP naming writes fail when a server leaves or returns. To"
+                                  + " prevent that, the driver needs delay-writes: true, and a host"
+                                  + " or container with a packet filter for each server.");
         }
         return notes.stream().distinct().toList();
     }

@@ -9,13 +9,17 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The one table that the driver keeps in the packet filter of a {@link SimulatedHost}. */
+/** The tables that the driver keeps in the packet filter of a {@link SimulatedHost}. */
 final class SimulatedNftables {
 
     private static final Pattern TIMEOUT = Pattern.compile("timeout (\\d+)s");
 
     private final LongSupplier clockMs;
     private String rules = "";
+
+    /** The table for a proxy, if this machine happens to run one. */
+    private String proxyRules = "";
+
     private long loadedAtMs;
 
     SimulatedNftables(LongSupplier clockMs) {
@@ -25,11 +29,13 @@ final class SimulatedNftables {
     /** Answers a call of {@code nft}. */
     synchronized String answer(Call call) throws IOException {
         if (call.arguments().contains("list")) {
-            return StandInPrograms.print(rules);
+            return StandInPrograms.print(rules + proxyRules);
         }
         try (InputStream in = call.input()) {
             String text = new String(in.readAllBytes(), UTF_8);
-            if (!call.arguments().contains("--check")) {
+            if (text.matches("(?s)add table inet \\w+_to\\d.*")) {
+                proxyRules = text.replaceFirst("(?s).*delete table [^\n]*\n", "");
+            } else if (!call.arguments().contains("--check")) {
                 rules = (rules + text).replaceFirst("(?s).*delete table [^\n]*\n", "");
                 renew();
             }

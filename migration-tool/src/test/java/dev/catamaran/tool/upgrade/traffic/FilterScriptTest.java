@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +30,7 @@ class FilterScriptTest {
     private final String server = "catamaran-filter-" + ProcessHandle.current().pid();
     private final String callers = server + "-callers";
     private Process listener;
+    private boolean onHost;
 
     /** Stands in for Nacos, until its input ends. */
     public static final class Listener {
@@ -87,24 +89,46 @@ class FilterScriptTest {
     private String filter(String hidden, String action, int seconds) throws Exception {
         Bash without =
                 script ->
-                        LOCAL.run(
-                                "command() { [[ ! $2 =~ ^(%s)$ ]] && builtin command \"$@\"; }\n%s"
-                                        .formatted(hidden, script));
-        return without.call(
-                "filter.sh",
+                        (onHost ? shellIn(server) : LOCAL)
+                                .run(
+                                        "command() { [[ ! $2 =~ ^(%s)$ ]] && builtin command \"$@\"; }\n%s"
+                                                .formatted(hidden, script));
+        Map<String, String> variables =
+                new HashMap<>(
+                        Map.of(
+                                "name",
+                                "catamaran_8848",
+                                "address",
+                                "10.43.0.1",
+                                "port",
+                                "8848",
+                                "ports",
+                                "8848",
+                                "context",
+                                "/nacos",
+                                "driver",
+                                "10.43.0.2",
+                                "peers",
+                                "10.43.0.3 fd00::3",
+                                "proxies",
+                                "none",
+                                "proxy_users",
+                                ""));
+        variables.putAll(
                 Map.of(
                         "action",
                         action,
-                        "port",
-                        "8848",
-                        "driver",
-                        "10.43.0.2",
-                        "peers",
-                        "10.43.0.3 fd00::3",
                         "seconds",
                         "" + seconds,
                         "pid",
-                        "" + listener.pid()));
+                        onHost ? "" : "" + listener.pid()));
+        return without.call("filter.sh", variables);
+    }
+
+    private static Bash shellIn(String namespace) {
+        return Bash.of(
+                CommandProcess.WITHOUT_JOB,
+                List.of("ip", "netns", "exec", namespace, "bash", "-s"));
     }
 
     private List<String> refused() throws Exception {
@@ -117,12 +141,7 @@ class FilterScriptTest {
                                 for port in 7848 8848 9848 9849; do (: <>/dev/tcp/10.43.0.1/$port) || echo %s:$port; done
                                 """
                                         .formatted(number, name)));
-        return Bash.of(
-                        CommandProcess.WITHOUT_JOB,
-                        List.of("ip", "netns", "exec", callers, "bash", "-s"))
-                .run(script.toString())
-                .lines()
-                .toList();
+        return shellIn(callers).run(script.toString()).lines().toList();
     }
 
     @ParameterizedTest
@@ -131,7 +150,7 @@ class FilterScriptTest {
         assumeTrue(
                 program.equals("nftables") || !LOCAL.run("command -v iptables; true").isEmpty(),
                 "needs iptables");
-        assertThat(filter(hidden, "probe", 60)).isEqualTo(program);
+        assertThat(filter(hidden, "probe", 60)).startsWith(program);
         assertThat(refused()).isEmpty();
 
         filter(hidden, "http_peers", 60);
@@ -142,6 +161,23 @@ class FilterScriptTest {
         assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:9848");
         filter(hidden, "driver", 60);
         assertThat(refused()).containsOnly("client:8848", "client:9848", "peer:8848", "peer:9848");
+
+        filter(hidden, "starting", 60);
+        assertThat(refused()).hasSize(6).noneMatch(one -> one.matches("driver.*|.*7848"));
+        filter(hidden, "isolated", 60);
+        assertThat(refused()).hasSize(7).doesNotContain("driver:8848", "peer:7848");
+
+        onHost = true;
+        filter(hidden, "driver", 60);
+        assertThat(refused()).contains("client:8848");
+        shellIn(server).run("ip address add 10.43.0.9/32 dev eth0");
+        shellIn(callers)
+                .run(
+                        "ip route add 10.43.0.9 dev eth0 src 10.43.0.4 && :"
+                                + " <>/dev/tcp/10.43.0.9/8848");
+        assertThat(filter(hidden, "probe", 60))
+                .contains("floating=10.43.0.9")
+                .doesNotContain("10.43.0.1");
 
         filter(hidden, "driver", 1);
         await().until(() -> refused().isEmpty());
