@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Assumptions;
 public enum ReleasedBuild {
     FIRST("afc42f01", "catamaran.it.released"),
     SECOND("6cde4387", "catamaran.it.released-6cde4387"),
-    THIRD("0237179a", "catamaran.it.released-0237179a");
+    THIRD("0237179a", "catamaran.it.released-0237179a"),
+    FOURTH("6ca8d78d", "catamaran.it.released-6ca8d78d");
 
     private static final long LIMIT_MINUTES = 30;
 

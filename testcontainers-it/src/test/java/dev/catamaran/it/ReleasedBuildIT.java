@@ -120,7 +120,9 @@ class ReleasedBuildIT {
         "SECOND, LEGACY",
         "SECOND, JRAFT",
         "THIRD, LEGACY",
-        "THIRD, JRAFT"
+        "THIRD, JRAFT",
+        "FOURTH, LEGACY",
+        "FOURTH, JRAFT"
     })
     void everyGetRouteKeepsItsStatusFieldsAndMetrics(ReleasedBuild release, Home home)
             throws Exception {
@@ -194,6 +196,37 @@ class ReleasedBuildIT {
     void theToolKeepsItsExitCodesAndJsonFields(ReleasedBuild release) throws Exception {
         assertThat(missing(outputs(release.get(), "a"), outputs(Distribution.here(), "b")))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theToolOpensTheExportBackupAndJournalOfAReleasedTool(ReleasedBuild release)
+            throws Exception {
+        StoredFiles stored = unpack("stored");
+        String home = stored.path("jraft");
+        String export = folder.resolve("export.jsonl").toString();
+        String backups = folder.resolve("backups").toString();
+        String restored = folder.resolve("restored").toString();
+        String journal = "--journal=" + folder.resolve("journal");
+        Distribution released = release.get();
+        tool(released, "export", "--from", home, "--out", export);
+        tool(released, "backup", home, "--to", backups, journal);
+        String jobs = tool(released, "jobs", "export", journal);
+        String[] manifests = Path.of(backups, "backups").toFile().list();
+        assertThat(manifests).hasSize(1);
+
+        Distribution today = Distribution.here();
+        assertThat(tool(today, "jobs", "export", journal)).contains("backup").isEqualTo(jobs);
+        tool(today, "restore", backups, manifests[0].replace(".json", ""), restored);
+        tool(today, "verify", restored, export);
+        tool(today, "verify", export, stored.path("export.jsonl"));
+    }
+
+    /** Runs a build's tool, which must succeed, and returns its output. */
+    private String tool(Distribution build, String... arguments) throws Exception {
+        ToolRun.Said said = new ToolRun(folder, Optional.empty()).run(build, List.of(arguments));
+        assertThat(said.exit()).as("%s%n%s", List.of(arguments), said.text()).isZero();
+        return said.text();
     }
 
     private Set<String> outputs(Distribution build, String copy) throws Exception {

@@ -26,9 +26,9 @@ class ReleaseCheckTest {
                 tar -czf catamaran-0.tar.gz catamaran
                 sha256sum catamaran-0.tar.gz >catamaran-0.tar.gz.sha256
                 ;;
-            *-Dtest=OneIT*)
+            *-Dtest=OneIT* | *-Dtest=ScenarioIT*)
                 echo '[INFO] Running OneIT'
-                echo '1 tests: 1 passed.' >target/release-check/compatibility.md
+                cat ../summary >target/release-check/compatibility.md
                 ;;
             esac
             echo BUILD SUCCESS
@@ -39,6 +39,7 @@ class ReleaseCheckTest {
     @BeforeEach
     void createTheRepository() throws Exception {
         Files.writeString(folder.resolve("mvn"), MAVEN);
+        Files.writeString(folder.resolve("summary"), "1 tests: 1 passed, 0 failed, 0 not run.");
         String script =
                 """
                 cd "$1"
@@ -64,6 +65,27 @@ class ReleaseCheckTest {
 
         assertThat(output.exit()).as(output.text()).isEqualTo(2);
         assertThat(output.text()).contains("MisspeltIT").doesNotContain("1 passed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,1", "0,10", "10,0"})
+    void aTestThatHasNotPassedFailsTheCheckAlthoughMavenSucceeds(int failed, int notRun)
+            throws Exception {
+        String summary = "1 passed, %d failed, %d not run.".formatted(failed, notRun);
+        Files.writeString(folder.resolve("summary"), summary);
+
+        Output output = check("--only", "OneIT");
+
+        assertThat(output.exit()).as(output.text()).isEqualTo(1);
+        assertThat(output.text()).contains(summary);
+    }
+
+    @Test
+    void aSuiteThatMavenNeverStartedFailsTheCheck() throws Exception {
+        Output output = check("--minutes", "150");
+
+        assertThat(output.exit()).as(output.text()).isEqualTo(1);
+        assertThat(output.text()).contains("ScenarioIT has not run");
     }
 
     @Test
