@@ -63,7 +63,8 @@ public final class DefaultNamespaceSync {
                 .toList();
     }
 
-    private static boolean isCopy(LastModified write) {
+    /** Whether Nacos 3 wrote the row as a copy of the other tenant's. */
+    public static boolean isCopy(LastModified write) {
         return write.author().equals(COPY_AUTHOR);
     }
 

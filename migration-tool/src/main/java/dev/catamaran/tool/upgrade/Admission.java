@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Planner;
@@ -57,13 +59,13 @@ public record Admission(
                                 + " rollback, or add --take-over to upgrade from here");
             }
             refuseAnotherInstallation(resumed.get());
-            new RunPlan(observer.file(), resumed.get().remaining())
-                    .lines(observer.state(), resumed.get().target())
+            plan(resumed.get())
+                    .lines(observer.state(), resumed.get().later())
                     .forEach(observer.log());
             return resumed.get();
         }
         CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
-        result.notes().forEach(note -> observer.log().accept("  note: " + note));
+        CheckText.notes(result.notes()).forEach(observer.log());
         if (!result.findings().isEmpty()) {
             throw StepFailedException.of("the upgrade cannot begin", result.findings());
         }
@@ -77,13 +79,26 @@ public record Admission(
                         ? Planner.upgrade(cluster, observer.file())
                         : SwapPlanner.upgrade(
                                 cluster, way, result, way == Way.ROLLING && writesTwice());
-        new RunPlan(observer.file(), steps).lines(cluster, result.target()).forEach(observer.log());
+        new RunPlan(observer.file(), steps, false)
+                .lines(cluster, result.target())
+                .forEach(observer.log());
         String exposures =
                 result.notes().stream()
                         .filter(note -> note.contains(SecurityNotes.PREFIX))
                         .collect(Collectors.joining("\n"));
         return JobProgress.of(false, steps, paused())
+                .withReleases(
+                        cluster.oldestRelease().map(MemberVersion::text).orElse(""),
+                        result.target())
                 .withMarks(marks -> marks.put(EXPOSURES, exposures));
+    }
+
+    private RunPlan plan(JobProgress progress) {
+        return new RunPlan(
+                observer.file(),
+                progress.remaining(),
+                progress.mark(JobProgress.ANSWERED).isPresent()
+                        && progress.mark(Undo.CAUSE).isEmpty());
     }
 
     /** A job is found by its addresses, which a cluster that was installed anew has too. */
@@ -182,6 +197,18 @@ public record Admission(
      * @param targetRelease that of a single server that no longer starts after its upgrade
      */
     public JobProgress rollback(Supplier<Optional<String>> targetRelease)
+            throws StepFailedException {
+        JobProgress back = planRollback(targetRelease);
+        String release =
+                back.current()
+                        .map(Step::from)
+                        .filter(from -> !from.isEmpty())
+                        .orElse(back.earlier());
+        plan(back).rollbackLines(release).forEach(observer.log());
+        return back;
+    }
+
+    private JobProgress planRollback(Supplier<Optional<String>> targetRelease)
             throws StepFailedException {
         refuseOtherDrivers();
         refuseUnfinishedRestart();

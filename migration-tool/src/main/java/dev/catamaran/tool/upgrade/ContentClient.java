@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads what the servers hold in their config database. It changes nothing. */
+/** Reads what the servers hold in their config database. Only the repair writes to it. */
 public interface ContentClient {
     /**
      * Reads everything but the driver's canaries.
@@ -31,4 +31,14 @@ public interface ContentClient {
      * that earlier releases use.
      */
     boolean hasStaleCopy(String address, ConfigKey config) throws IOException;
+
+    /**
+     * Copies what Nacos 3.x has written to its default namespace into the rows that earlier
+     * releases read.
+     *
+     * @param lastSeen the job's last reading
+     * @return the configs that could not be copied, each with the reason
+     */
+    List<String> repairDefaultNamespace(String address, Optional<Content> lastSeen)
+            throws IOException;
 }

@@ -1,14 +1,17 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +70,11 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                         });
         if (result.isEmpty()) {
             if (onlyReports) {
+                if (job.progress().remaining().stream().skip(1).noneMatch(Step::endangersContent)) {
+                    recordDifferences(
+                            node,
+                            List.of("the content could not be compared: " + unreadable.get(0)));
+                }
                 return "; the content was not compared: " + unreadable.get(0);
             }
             throw new StepFailedException.UndoWouldNotHelp(
@@ -78,6 +86,7 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
         if (!differences.isEmpty() && !onlyReports) {
             throw failure(saved.orElseThrow(), node, differences);
         }
+        recordDifferences(node, differences);
         job.store().saveContent(now);
         return "; %s were %s%s"
                 .formatted(
@@ -86,14 +95,99 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                         differences.isEmpty() ? "" : ", and differ: " + Baseline.some(differences));
     }
 
+    /** Journals what a rollback or undo has not kept, unless the operator has accepted that. */
+    void recordDifferences(String node, Collection<String> differences) throws IOException {
+        if (accepted || differences.isEmpty()) {
+            return;
+        }
+        differences.forEach(job.store()::log);
+        String text =
+                Baseline.some(differences)
+                        + (differences.size() > 1
+                                ? " (driver.log lists %d)".formatted(differences.size())
+                                : "");
+        long now = observer.ticker().nowMs();
+        observer.warn(text);
+        job.update(
+                progress ->
+                        progress.withFailure(
+                                new JobProgress.StepResult(
+                                        step.name(), node, now, now, JobProgress.NOT_KEPT + text)));
+    }
+
+    /** Saves what a single server holds before its rollback, for the gate to compare with. */
+    void saveLastServed(String node) throws IOException, StepFailedException, InterruptedException {
+        if (!observer.file().hasConfigs()) {
+            return;
+        }
+        Predicate<ConfigKey> betas = job.betaCandidates();
+        List<String> unreadable =
+                observer.poll(
+                        "the content of " + node,
+                        READ_LIMIT,
+                        () -> {
+                            Content served = client().read(node, betas);
+                            if (mergesPublic()) {
+                                rehash(node, served, served.items().keySet());
+                            }
+                            job.store().saveContent(served);
+                            return List.of();
+                        });
+        recordDifferences(
+                node,
+                unreadable.stream()
+                        .map("the content could not be read before the stop: "::concat)
+                        .toList());
+    }
+
+    /** Nacos 3.x lists the column md5, which is stale after an import by SQL. */
+    private void rehash(String node, Content content, Set<ContentKey> keys) throws IOException {
+        for (ContentKey key : keys) {
+            try {
+                if (key.type() == ContentKey.Type.CONFIG && content.items().containsKey(key)) {
+                    ConfigKey config = key.config().orElseThrow();
+                    client().md5(node, config)
+                            .map(md5 -> ContentKey.comparableMd5(config, md5))
+                            .ifPresent(md5 -> content.items().put(key, md5));
+                }
+            } catch (ConfigClient.IllegalKeyException e) {
+                // the listed MD5 is all that the server tells about such a name
+            }
+        }
+    }
+
+    /**
+     * Carries the default namespace of Nacos 3.x back through this server, and returns what failed.
+     */
+    List<String> repairDefaultNamespace(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        if (!observer.file().hasConfigs() || !mergesPublic()) {
+            return List.of();
+        }
+        // an earlier step's reading at 2.x would make a new import look older than the upgrade
+        Optional<Content> lastSeen =
+                job.store()
+                        .content()
+                        .filter(any -> step.kind() != Step.Kind.ROLL_BACK || step.number() == 1);
+        return observer.poll(
+                "the default namespace to be carried back",
+                READ_LIMIT,
+                () -> client().repairDefaultNamespace(node, lastSeen));
+    }
+
     /** Whether a server lacks content that this job has seen; false if that cannot be told. */
-    boolean findsLoss(String node) {
+    boolean findsLoss(String node) throws IOException, InterruptedException {
+        Optional<Content> saved = job.store().content();
         try {
-            Optional<Content> saved = job.store().content();
             return !accepted
                     && saved.isPresent()
-                    && !compare(saved.get(), node, config -> false).differences().isEmpty();
-        } catch (IOException unreadable) {
+                    && !observer.retry(
+                                    "the content of " + node,
+                                    READ_LIMIT,
+                                    () -> compare(saved.get(), node, config -> false))
+                            .differences()
+                            .isEmpty();
+        } catch (StepFailedException unreadable) {
             return false;
         }
     }
@@ -122,29 +216,41 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                 };
         Content now = client().read(node, newBetas.or(hadBeta));
         if (mergesPublic()) {
-            // Nacos 3.x lists the column md5, which is stale after an import by SQL
-            for (ContentKey key : before.differingIn(now, true)) {
-                if (now.items().containsKey(key)) {
-                    client().md5(node, key.config().orElseThrow())
-                            .ifPresent(md5 -> now.items().put(key, md5));
-                }
-            }
+            rehash(node, now, before.differingIn(now, true));
         }
+        boolean returned =
+                mergesPublic()
+                        && job.progress().rollback()
+                        && !observer.cluster().node(node).runs(Software.NACOS_3);
+        Content served = returned ? now.withoutPublicRowsSince(before) : now;
         Set<String> differences = new TreeSet<>();
         for (ContentKey key :
-                before.differingIn(now, mergesPublic()).stream()
+                before.differingIn(served, mergesPublic()).stream()
                         .sorted(Comparator.comparing(ContentKey::encoded))
                         .toList()) {
-            boolean missing = now.md5(key, mergesPublic()).isEmpty();
+            boolean missing = served.md5(key, mergesPublic()).isEmpty();
+            // only a publish or delete at Nacos 3.x changes both rows
+            if (returned
+                    && now.hasEqualRows(key)
+                    && (!missing
+                            || hasChange(
+                                    node,
+                                    key.config().orElseThrow().in(ConfigKey.PUBLIC),
+                                    before,
+                                    true))) {
+                continue;
+            }
             if (key.config().isEmpty()
-                    || (differences.size() < ENOUGH && !wasPublished(key, missing, before, node))) {
+                    || (differences.size() < ENOUGH
+                            && !wasPublished(key, missing, before, node, returned))) {
                 differences.add(key + (missing ? " is missing" : " has another MD5"));
             }
         }
         return new Comparison(now, differences);
     }
 
-    private boolean wasPublished(ContentKey key, boolean missing, Content before, String node)
+    private boolean wasPublished(
+            ContentKey key, boolean missing, Content before, String node, boolean returned)
             throws IOException {
         ConfigKey config = key.config().orElseThrow();
         // 2.x and 3.x file this namespace's history under different ids, and each shows only its
@@ -155,16 +261,13 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
 
         boolean needsDelete = missing && key.type() == ContentKey.Type.CONFIG;
         for (String server : splitHistory ? observer.file().addresses() : List.of(node)) {
-            if (client().history(server, config).stream()
-                    .anyMatch(
-                            change ->
-                                    change.id() > before.historyId()
-                                            && (change.deletesConfig() || !needsDelete))) {
+            if (hasChange(server, config, before, needsDelete)) {
                 return true;
             }
         }
         if (splitHistory
                 && !missing
+                && !returned
                 && Set.of(Step.Kind.LAST_ROLL, Step.Kind.REPLACE, Step.Kind.RETURN)
                         .contains(step.kind())
                 && !client().hasStaleCopy(node, config)) {
@@ -175,6 +278,15 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
             return true;
         }
         return false;
+    }
+
+    private boolean hasChange(String server, ConfigKey config, Content since, boolean needsDelete)
+            throws IOException {
+        return client().history(server, config).stream()
+                .anyMatch(
+                        change ->
+                                change.id() > since.historyId()
+                                        && (change.deletesConfig() || !needsDelete));
     }
 
     /** An undo helps only if another server still has the content. */

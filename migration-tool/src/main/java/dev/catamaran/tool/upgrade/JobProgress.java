@@ -4,6 +4,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  * @param marks what the current step has chosen and done so far
  * @param paused the Nacos servers whose checks or pushes the job may have turned off
  * @param failures each time that a step stopped the run
+ * @param earlier the release before the upgrade; empty if it is unknown
+ * @param later the release after the upgrade, also in the staged way; empty if it is unknown
  */
 public record JobProgress(
         boolean rollback,
@@ -25,7 +28,14 @@ public record JobProgress(
         List<StepResult> done,
         Map<String, String> marks,
         List<String> paused,
-        List<StepResult> failures) {
+        List<StepResult> failures,
+        String earlier,
+        String later) {
+    /** Jobs of earlier versions name releases only in their steps. */
+    public JobProgress {
+        earlier = Objects.requireNonNullElse(earlier, steps.isEmpty() ? "" : steps.get(0).from());
+        later = Objects.requireNonNullElse(later, steps.isEmpty() ? "" : steps.get(0).to());
+    }
 
     /** The mark with the address that the current step works on. */
     static final String NODE = "node";
@@ -40,6 +50,11 @@ public record JobProgress(
     static final String ORDERED = "ordered";
 
     /**
+     * Begins a failure that did not stop its step: content that a rollback or undo has not kept.
+     */
+    static final String NOT_KEPT = "not kept: ";
+
+    /**
      * How a step ended.
      *
      * @param node the address that it replaced; empty for other steps
@@ -49,7 +64,15 @@ public record JobProgress(
             String step, String node, long beganMs, long endedMs, String summary) {}
 
     static JobProgress of(boolean rollback, List<Step> steps, List<String> paused) {
-        return new JobProgress(rollback, steps, List.of(), Map.of(), paused, List.of());
+        return new JobProgress(
+                rollback,
+                steps,
+                List.of(),
+                Map.of(),
+                paused,
+                List.of(),
+                steps.isEmpty() ? "" : steps.get(0).from(),
+                steps.isEmpty() ? "" : steps.get(0).to());
     }
 
     /** The first step that is not done. */
@@ -67,6 +90,16 @@ public record JobProgress(
         return steps.stream().anyMatch(step -> step.kind() == Step.Kind.RESTART);
     }
 
+    /** The content that a rollback or undo has not kept, or could not compare. */
+    public List<String> differences() {
+        return failures.stream()
+                .map(StepResult::summary)
+                .filter(text -> text.startsWith(NOT_KEPT))
+                .map(text -> text.substring(NOT_KEPT.length()))
+                .distinct()
+                .toList();
+    }
+
     public List<Step> remaining() {
         return steps.subList(done.size(), steps.size());
     }
@@ -78,7 +111,7 @@ public record JobProgress(
     JobProgress withMarks(Consumer<Map<String, String>> change) {
         Map<String, String> changed = new TreeMap<>(marks);
         change.accept(changed);
-        return new JobProgress(rollback, steps, done, changed, paused, failures);
+        return new JobProgress(rollback, steps, done, changed, paused, failures, earlier, later);
     }
 
     JobProgress withPaused(String address, boolean isPaused) {
@@ -87,22 +120,29 @@ public record JobProgress(
         if (isPaused) {
             changed.add(address);
         }
-        return new JobProgress(rollback, steps, done, marks, List.copyOf(changed), failures);
+        return new JobProgress(
+                rollback, steps, done, marks, List.copyOf(changed), failures, earlier, later);
+    }
+
+    JobProgress withReleases(String from, String to) {
+        return new JobProgress(rollback, steps, done, marks, paused, failures, from, to);
     }
 
     JobProgress withDone(StepResult result) {
-        return new JobProgress(rollback, steps, append(done, result), Map.of(), paused, failures);
+        return new JobProgress(
+                rollback, steps, append(done, result), Map.of(), paused, failures, earlier, later);
     }
 
     JobProgress withFailure(StepResult result) {
-        return new JobProgress(rollback, steps, done, marks, paused, append(failures, result));
+        return new JobProgress(
+                rollback, steps, done, marks, paused, append(failures, result), earlier, later);
     }
 
     /** The same job with the steps of a rollback in place of the remaining ones. */
     JobProgress turnedBack(List<Step> back) {
         List<Step> all = new ArrayList<>(steps.subList(0, done.size()));
         all.addAll(back);
-        return new JobProgress(true, all, done, Map.of(), paused, failures);
+        return new JobProgress(true, all, done, Map.of(), paused, failures, earlier, later);
     }
 
     private static List<StepResult> append(List<StepResult> results, StepResult result) {

@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ record Restoration(
     private static final String STOPPED = "all stopped";
 
     void run() throws IOException, StepFailedException, InterruptedException {
+        watcher.expect(Expectation.OUTAGE);
         List<String> nodes = observer.file().addresses();
         for (String node : nodes) {
             job.once(CommandName.CHECK_NODE, node);
@@ -69,6 +71,7 @@ record Restoration(
         for (String node : nodes) {
             fence.open(node);
         }
+        watcher.expect(Expectation.CALM);
         gate.restoreEdits(nodes.get(0));
     }
 

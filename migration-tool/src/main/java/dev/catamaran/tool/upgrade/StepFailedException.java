@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -39,10 +40,7 @@ public sealed class StepFailedException extends Exception {
         private final transient List<Finding> findings;
 
         private Refused(String message, List<Finding> findings) {
-            super(
-                    findings.stream()
-                            .map(Finding::text)
-                            .collect(Collectors.joining("\n  ", message + ":\n  ", "")));
+            super(message + ":\n" + String.join("\n", CheckText.findings(findings)));
             this.findings = List.copyOf(findings);
         }
 

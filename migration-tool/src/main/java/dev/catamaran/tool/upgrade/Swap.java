@@ -117,28 +117,22 @@ record Swap(
         if (!coming().runs().test(now)) {
             job.once(CommandName.BEFORE_NODE, node);
             if (isSingle() && job.mark(STOPPED_AT).isEmpty()) {
-                if (!step.swapsForward() && gate.content(step).findsLoss(node)) {
-                    observer.log()
-                            .accept(
-                                    "  %s has lost content, so a Derby database returns as it was before the upgrade"
-                                            .formatted(next().title()));
-                    job.setMark(LOST_CONTENT, "yes");
-                }
-                if (!step.swapsForward()
-                        && job.store().content().isEmpty()
-                        && leaving().runs().test(now)) {
-                    // a rollback in a job of its own has no reading yet to compare with
-                    new ContentGate(observer, job, step, true).pass();
+                if (!step.swapsForward()) {
+                    saveContent(node);
                 }
                 sequence.closeSingle(node);
                 saveRecords(node);
                 job.markTime(STOPPED_AT);
             }
+            if (step.kind() == Step.Kind.ROLL_BACK) {
+                repairAtPeer();
+            }
             sequence.stop(leaving(), node);
             if (step.swapsForward()) {
                 job.once(CommandName.PREPARE_NEW, node);
-            } else if (job.mark(CARRYING).isPresent() && job.mark(LOST_CONTENT).isEmpty()) {
-                // the database of a server that could not be read may be the fault
+            } else if ((job.mark(CARRYING).isPresent() || wasUpgraded())
+                    && job.mark(LOST_CONTENT).isEmpty()) {
+                // the database of a server that has never worked may be the fault
                 job.once(CommandName.RETURN_DERBY, node);
             }
             sequence.start(coming(), node);
@@ -147,6 +141,9 @@ record Swap(
         watcher.follow(coming().start(), node);
         if (isSingle()) {
             gate.awaitReady(step);
+            if (!step.swapsForward()) {
+                repairContent(node);
+            }
             sequence.reopenSingle(node);
         }
         if (job.mark(STOPPED_AT).isPresent() && job.mark(OUTAGE).isEmpty()) {
@@ -157,6 +154,8 @@ record Swap(
         String summary =
                 job.mark(OUTAGE).map("; no server answered for %s s"::formatted).orElse("");
         if (step.kind() == Step.Kind.RETURN) {
+            String release = observer.cluster().node(node).version();
+            job.update(progress -> progress.withReleases(release, step.to()));
             // the old home has the lock of the job that stopped its server
             observer.perform(
                     "the old lock to be removed",
@@ -164,8 +163,76 @@ record Swap(
             summary += job.mark(CARRYING).isPresent() ? carryBack(node) : "";
         }
         admit(coming(), node);
+        if (step.kind() == Step.Kind.ROLL_BACK) {
+            repairContent(node);
+        }
         pause.endAndWatch();
         return summary;
+    }
+
+    /**
+     * Whether a single server that goes back has passed its gate, in this job or an earlier one.
+     */
+    private boolean wasUpgraded() {
+        return step.kind() == Step.Kind.RETURN
+                && (job.progress().done().isEmpty()
+                        || job.progress().steps().stream().anyMatch(Step::swapsForward));
+    }
+
+    /**
+     * Before a single server goes back, makes its configs readable for the old release, and records
+     * them.
+     */
+    private void saveContent(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        ContentGate content = gate.content(step);
+        if (!observer.poll(node + " to answer", Duration.ZERO, job.answersAs(next(), node))
+                .isEmpty()) {
+            if (wasUpgraded()) {
+                observer.warn(
+                        "if the old server cannot open its Derby database, put"
+                                + " data/derby-data-before-N in its place");
+                content.recordDifferences(
+                        node,
+                        List.of(
+                                next().title()
+                                        + " did not answer, so its content was not compared, and"
+                                        + " its persistent writes stay in its data"));
+            }
+        } else if (content.findsLoss(node)) {
+            content.recordDifferences(
+                    node,
+                    List.of(
+                            next().title()
+                                    + " has lost content, so a Derby database returns as it was"
+                                    + " before the upgrade"));
+            job.setMark(LOST_CONTENT, "yes");
+        } else {
+            // the old server must not start on outdated configs; failures are retried later
+            content.repairDefaultNamespace(node);
+            content.saveLastServed(node);
+        }
+    }
+
+    /**
+     * Clients that leave Nacos 3.x must find its configs at the 2.x servers. Failures are retried
+     * later.
+     */
+    private void repairAtPeer() throws IOException, StepFailedException, InterruptedException {
+        List<String> peers =
+                step.crossesTo3x() ? observer.state().running(Software.NACOS_2) : List.of();
+        if (!peers.isEmpty()) {
+            gate.content(step).repairDefaultNamespace(peers.get(0));
+        }
+    }
+
+    /** Covers the last writes of Nacos 3.x, and a server of it that could not be asked. */
+    private void repairContent(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        if (next().isNacos3() && !observer.cluster().node(node).runs(Software.NACOS_3)) {
+            ContentGate content = gate.content(step);
+            content.recordDifferences(node, content.repairDefaultNamespace(node));
+        }
     }
 
     private void admit(ManagedServer server, String node)
@@ -271,6 +338,7 @@ record Swap(
         if (!isSingle()) {
             pause.beginIfPossible();
         }
+        repairAtPeer();
         sequence.stop(next(), node);
         if (!job.hasBegun(CommandName.START_OLD, node) && peersHaveSeen(node)) {
             job.forget(List.of(CommandName.STOP_NEW, CommandName.START_NEW), node);
@@ -281,6 +349,9 @@ record Swap(
         }
         sequence.start(old(), node);
         admit(old(), node);
+        if (!isSingle()) {
+            repairContent(node);
+        }
         pause.end();
         job.once(CommandName.AFTER_NODE, node);
         return new Undo.Result(

@@ -26,6 +26,10 @@ final class SimulatedContent implements ContentClient {
     /** Says which servers use another, empty database. */
     Predicate<SimulatedCluster.Machine> isOnEmptyDatabase = server -> false;
 
+    /** Configs of the default namespace that Nacos 3.x has written only to the tenant public. */
+    final Map<ConfigKey, String> imported = new HashMap<>();
+
+    boolean ignoresRepairs;
     boolean unreadable;
     boolean staleCopies;
 
@@ -54,7 +58,7 @@ final class SimulatedContent implements ContentClient {
         items.compute(key, (same, old) -> md5.isEmpty() ? null : md5);
         history.put(
                 key.config().orElseThrow(),
-                new ConfigClient.HistoryEntry(++historyId, md5.isEmpty()));
+                new ConfigClient.HistoryEntry(++historyId, md5.isEmpty(), 0));
     }
 
     @Override
@@ -65,6 +69,8 @@ final class SimulatedContent implements ContentClient {
         publish(BUSY, "md5-" + historyId);
         Map<ContentKey, String> shown =
                 new HashMap<>(isOnEmptyDatabase.test(cluster.reach(address)) ? Map.of() : items);
+        String tenant = cluster.reach(address).version.startsWith("3.") ? "" : ConfigKey.PUBLIC;
+        imported.forEach((key, md5) -> shown.put(config(key.in(tenant)), md5));
         shown.keySet()
                 .removeIf(
                         key ->
@@ -84,7 +90,10 @@ final class SimulatedContent implements ContentClient {
     }
 
     @Override
-    public Optional<String> md5(String address, ConfigKey config) {
+    public Optional<String> md5(String address, ConfigKey config) throws IOException {
+        if (imported.containsKey(config) && cluster.reach(address).version.startsWith("3.")) {
+            return Optional.of(imported.get(config));
+        }
         return Optional.ofNullable(
                 items.get(new ContentKey(ContentKey.Type.CONFIG, config.indexKey())));
     }
@@ -98,5 +107,20 @@ final class SimulatedContent implements ContentClient {
     @Override
     public boolean hasStaleCopy(String address, ConfigKey config) {
         return staleCopies;
+    }
+
+    static ContentKey config(ConfigKey key) {
+        return new ContentKey(ContentKey.Type.CONFIG, key.indexKey());
+    }
+
+    @Override
+    public List<String> repairDefaultNamespace(String address, Optional<Content> lastSeen)
+            throws IOException {
+        cluster.reach(address);
+        if (!ignoresRepairs) {
+            imported.forEach((key, md5) -> publish(config(key), md5));
+            imported.clear();
+        }
+        return List.of();
     }
 }

@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import java.io.PrintWriter;
@@ -40,7 +41,8 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             List<JobProgress.StepResult> done,
             List<String> remaining,
             List<String> harm,
-            List<String> summary) {}
+            List<String> summary,
+            List<String> differences) {}
 
     /** A step of a dry run, with its commands as they are for the first node. */
     record PlannedStep(String step, String title, List<PlannedCommand> commands) {}
@@ -82,9 +84,12 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
 
     int check(CheckResult result) {
         List<String> lines = new ArrayList<>();
-        result.notes().forEach(note -> lines.add("note: " + note));
-        result.findings().forEach(finding -> lines.add(finding.text()));
         int found = result.findings().size();
+        if (found > 0) {
+            lines.add("What blocks the upgrade:");
+            lines.addAll(CheckText.findings(result.findings()));
+        }
+        lines.addAll(CheckText.notes(result.notes()));
         lines.add(
                 found == 0
                         ? "Nothing stands in the way of the upgrade."
@@ -174,10 +179,13 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
                         progress.done(),
                         progress.remaining().stream().map(Step::name).toList(),
                         ending.harm(),
-                        ending.summary()),
+                        ending.summary(),
+                        progress.differences()),
                 lines);
         return switch (outcome) {
-            case UPGRADED, ROLLED_BACK, RESTARTED, PAUSED -> ExitCodes.DONE;
+            case ROLLED_BACK ->
+                    progress.differences().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
+            case UPGRADED, RESTARTED, PAUSED -> ExitCodes.DONE;
             case UNCONFIRMED -> UNCONFIRMED;
             case REFUSED -> ExitCodes.REFUSED;
             case FAILED, INTERRUPTED, UNDONE -> ExitCodes.FAILED;

@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
             "Example:",
             "  catamaran upgrade rollback upgrade.yaml",
             "",
-            "Exit codes: 0 done, 1 a step failed, 2 wrong usage or a wrong file,",
-            "3 refused (no server changed)."
+            "Exit codes: 0 done, 1 a step failed or content was not kept, 2 wrong usage",
+            "or a wrong file, 3 refused (no server changed)."
         })
 final class UpgradeRollbackCommand implements Callable<Integer> {
 

@@ -7,6 +7,8 @@ import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.LastModified;
 import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -249,7 +251,7 @@ public final class ConfigClient {
     }
 
     /** A change of a config or its beta. Ids grow across all configs. */
-    public record HistoryEntry(long id, boolean deletesConfig) {}
+    public record HistoryEntry(long id, boolean deletesConfig, long atMs) {}
 
     /** The newest hundred changes of a config. */
     public List<HistoryEntry> history(ConfigKey key) throws IOException {
@@ -267,8 +269,18 @@ public final class ConfigClient {
                                 new HistoryEntry(
                                         entry.path("id").asLong(0),
                                         text(entry, "opType").startsWith("D")
-                                                && !text(entry, "publishType").equals("gray")))
+                                                && !text(entry, "publishType").equals("gray"),
+                                        epochMillis(entry.path("lastModifiedTime"))))
                 .toList();
+    }
+
+    /** Reads an ISO time or a number; 0 for any other format. */
+    private static long epochMillis(JsonNode time) {
+        try {
+            return OffsetDateTime.parse(time.asString("")).toInstant().toEpochMilli();
+        } catch (DateTimeParseException e) {
+            return time.asLong(0);
+        }
     }
 
     /** A search in a namespace, which may hold {@code *} if {@code search} is {@code blur}. */

@@ -26,6 +26,11 @@ public record ConfigKey(String namespace, String group, String dataId) {
         return new ConfigKey(values[0], values[1], values[2]);
     }
 
+    /** The same group and data id in another namespace. */
+    public ConfigKey in(String other) {
+        return new ConfigKey(other, group, dataId);
+    }
+
     @Override
     public String toString() {
         return (namespace.isEmpty() ? "(default)" : namespace) + "/" + group + "/" + dataId;

@@ -124,4 +124,10 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
         }
         return md5s.size() > 1;
     }
+
+    @Override
+    public List<String> repairDefaultNamespace(String address, Optional<Content> lastSeen)
+            throws IOException {
+        return new DefaultNamespaceRepair(configs(address), lastSeen).run();
+    }
 }

@@ -24,6 +24,9 @@ public record CheckResult(
         boolean embedded,
         @JsonIgnore Map<String, Set<String>> stores) {
 
+    /** Begins a note about something that applications or scripts will notice. */
+    public static final String CALLERS = "Callers: ";
+
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
     public CheckResult(List<Finding> findings, List<String> notes) {

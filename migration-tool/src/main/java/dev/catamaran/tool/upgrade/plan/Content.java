@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.plan;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,36 @@ public record Content(
                 .filter(Content::isInMergedNamespace)
                 .map(config -> config.namespace().isEmpty() ? ConfigKey.PUBLIC : "")
                 .map(other -> items.get(inNamespace(key, other)));
+    }
+
+    /**
+     * This reading of an earlier release without the new public rows, which it does not serve as
+     * its default namespace.
+     */
+    public Content withoutPublicRowsSince(Content before) {
+        Map<ContentKey, String> served = new HashMap<>(items);
+        served.keySet()
+                .removeIf(
+                        key ->
+                                !before.items.containsKey(key)
+                                        && key.equals(publicRow(key).orElse(null)));
+        return new Content(served, unavailable, historyId);
+    }
+
+    /**
+     * Whether a config or beta is the same under both tenants of the default namespace, or absent
+     * under both.
+     */
+    public boolean hasEqualRows(ContentKey key) {
+        return publicRow(key)
+                .filter(row -> md5(row, false).equals(md5(inNamespace(key, ""), false)))
+                .isPresent();
+    }
+
+    private static Optional<ContentKey> publicRow(ContentKey key) {
+        return key.config()
+                .filter(Content::isInMergedNamespace)
+                .map(config -> inNamespace(key, ConfigKey.PUBLIC));
     }
 
     /** Whether Nacos 3.x shows this config in its default namespace. */

@@ -21,8 +21,11 @@ public record Finding(String node, String check, String evidence, String remedy)
                 + " your own; see catamaran upgrade init --help";
 
     public String text() {
-        return "%s%s: %s\n    Do: %s"
-                .formatted(check, node.isEmpty() ? "" : " at " + node, evidence, remedy);
+        return problem() + "\n    Do: " + remedy;
+    }
+
+    String problem() {
+        return "%s%s: %s".formatted(check, node.isEmpty() ? "" : " at " + node, evidence);
     }
 
     /** Refuses the releases given to {@code upgrade init} where the way passes none. */

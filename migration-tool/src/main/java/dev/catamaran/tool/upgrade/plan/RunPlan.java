@@ -8,8 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What an operator should expect of the remaining steps of an upgrade. */
-public record RunPlan(UpgradeFile file, List<Step> steps) {
+/**
+ * What an operator should expect of the remaining steps of an upgrade or a rollback.
+ *
+ * @param restarted whether an earlier run has restarted the first step's server already
+ */
+public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
     /** The lines with which a run begins. The target is empty if it is unknown. */
     public List<String> lines(ClusterState cluster, String target) {
         String from =
@@ -17,8 +21,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
                         .map(RunPlan::title)
                         .distinct()
                         .collect(Collectors.joining(" and "));
-        long restarts = steps.stream().filter(RunPlan::restarts).count();
-        long minutes = (steps.stream().mapToLong(this::seconds).sum() + 59) / 60;
+
         List<String> lines =
                 new ArrayList<>(
                         List.of(
@@ -29,11 +32,8 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
                                                         from,
                                                         target.isEmpty() ? "2.x" : target,
                                                         file.way().key()),
-                                "  Restarts: "
-                                        + restarts
-                                        + (restarts > 1 ? ", one server at a time" : ""),
-                                "  Time:     about %d min, and more with thousands of services"
-                                        .formatted(minutes),
+                                restartsLine(),
+                                timeLine(),
                                 "  Gaps:     " + gaps(),
                                 "  Way back: " + wayBack()));
         file.then()
@@ -43,6 +43,38 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
                                         "  Then:     a second job goes on to %s, with one more restart of each server"
                                                 .formatted(next)));
         return lines;
+    }
+
+    /** The lines with which a rollback begins. The release is empty if it is unknown. */
+    public List<String> rollbackLines(String release) {
+        return List.of(
+                "Plan: roll back to %s, in the steps %s"
+                        .formatted(
+                                release.isEmpty() ? "the earlier release" : "Nacos " + release,
+                                steps.stream().map(Step::name).collect(Collectors.joining(", "))),
+                restartsLine(),
+                timeLine(),
+                "  Gaps:     " + gaps());
+    }
+
+    private boolean stopsAll() {
+        return steps.stream().anyMatch(step -> step.kind() == Kind.RESTORE);
+    }
+
+    private long restartsLeft() {
+        return steps.stream().skip(restarted ? 1 : 0).filter(RunPlan::restarts).count();
+    }
+
+    private String restartsLine() {
+        return "  Restarts: "
+                + (stopsAll()
+                        ? "all servers at once"
+                        : restartsLeft() + (restartsLeft() > 1 ? ", one server at a time" : ""));
+    }
+
+    private String timeLine() {
+        return "  Time:     about %d min, and more with thousands of services"
+                .formatted((steps.stream().mapToLong(this::seconds).sum() + 59) / 60);
     }
 
     private static String title(NodeState node) {
@@ -59,13 +91,18 @@ public record RunPlan(UpgradeFile file, List<Step> steps) {
         }
         return switch (step.kind()) {
             case SOAK -> 30 + file.times().soak().toSeconds();
+            case RESTORE -> 180;
             case COMPANION, PROVE -> 60;
             default -> 10;
         };
     }
 
     private String gaps() {
-        if (steps.stream().noneMatch(RunPlan::restarts)) {
+        if (stopsAll()) {
+            return "no server answers for about two minutes, so all writes and publishes fail;"
+                    + " applications keep their cached lists and configs";
+        }
+        if (restartsLeft() == 0) {
             return "none";
         }
         if (file.way() == Way.SINGLE) {

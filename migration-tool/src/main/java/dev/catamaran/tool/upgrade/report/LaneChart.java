@@ -83,8 +83,8 @@ final class LaneChart {
                             ? node
                             : node.substring(0, LEFT / CHAR_WIDTH - 2) + "…";
             svg.append(
-                    "<text y='%d'>%s</text><rect x='%d' y='%d' width='%d' height='24' fill='#eef1f5'/>\n"
-                            .formatted(y(node) + 16, escape(label), LEFT, y(node), WIDTH));
+                    "<text y='%d'>%s</text><rect x='%d' y='%d' width='%d' height='32' fill='#eef1f5'/>\n"
+                            .formatted(y(node) + 20, escape(label), LEFT, y(node), WIDTH));
         }
         for (int tick = 0; tick <= TICKS; tick++) {
             long atMs = beginMs + spanMs * tick / TICKS;
@@ -102,7 +102,7 @@ final class LaneChart {
         long width = Math.max(2, x(step.endedMs()) - left - 1);
         String label = step.step().length() * (long) CHAR_WIDTH + 4 < width ? step.step() : "";
         svg.append(
-                "<g><title>%s</title><rect x='%d' y='%d' width='%d' height='24' rx='2' fill='%s'/><text x='%d' y='%d' fill='#fff'>%s</text></g>\n"
+                "<g><title>%s</title><rect x='%d' y='%d' width='%d' height='19' rx='2' fill='%s'/><text x='%d' y='%d' fill='#fff'>%s</text></g>\n"
                         .formatted(
                                 escape(step.step() + ": " + step.summary()),
                                 left,
@@ -110,7 +110,7 @@ final class LaneChart {
                                 width,
                                 colour,
                                 left + 4,
-                                y(step.node()) + 16,
+                                y(step.node()) + 14,
                                 escape(label)));
     }
 
@@ -128,6 +128,6 @@ final class LaneChart {
                 (node, line) ->
                         svg.append(
                                 dot.formatted(
-                                        x(event.atMs()), y(node) + 31, colour, escape(line))));
+                                        x(event.atMs()), y(node) + 25, colour, escape(line))));
     }
 }

@@ -3,7 +3,10 @@ package dev.catamaran.tool.upgrade.report;
 import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Impact;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,12 +43,24 @@ final class RunSummary {
                                                 .collect(Collectors.joining("; ")))
                         .filter(text -> !text.isEmpty())
                         .toList();
-        return List.of(
-                "Compared:  "
-                        + (compared.isEmpty() ? "nothing yet" : compared.get(compared.size() - 1))
-                        + ".",
-                "Clients:   " + clients(done, events),
-                "Next:      " + next(result.outcome()));
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "Compared:  "
+                                        + (compared.isEmpty()
+                                                ? "nothing yet"
+                                                : compared.get(compared.size() - 1))
+                                        + ".",
+                                "Clients:   " + clients(done, events),
+                                "Next:      " + next(result.outcome())));
+        if (result.outcome() != Driver.Outcome.UPGRADED) {
+            lines.addAll(
+                    0,
+                    result.progress().differences().stream()
+                            .map("Not kept:  %s."::formatted)
+                            .toList());
+        }
+        return lines;
     }
 
     private static String clients(List<JobProgress.StepResult> done, List<Event> events) {
@@ -60,15 +75,40 @@ final class RunSummary {
             longest.keySet().retainAll(Set.of(OUTAGE));
         }
         boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
-        long brief =
-                events.stream().filter(event -> event.kind() == Event.Kind.DISTURBANCE).count();
-        return "the driver's probes saw %s and %d brief disturbance%s."
-                        .formatted(harmed ? "harm" : "no harm", brief, brief == 1 ? "" : "s")
+        List<Impact> impacts =
+                events.stream().flatMap(event -> Stream.ofNullable(event.impact())).toList();
+        int failed = impacts.stream().mapToInt(Impact::failedProbes).sum();
+        return "%s, and %s of the driver's probes failed%s.%s"
+                        .formatted(
+                                missed(impacts),
+                                failed == 0 ? "none" : failed,
+                                failed == 0 && !longest.isEmpty() ? " at a server in service" : "",
+                                harmed ? " The driver saw harm." : "")
                 + (longest.isEmpty()
                         ? ""
                         : longest.entrySet().stream()
                                 .map(gap -> gap.getKey() + " " + gap.getValue() + " s")
                                 .collect(Collectors.joining("; ", " At worst, ", ".")));
+    }
+
+    private static String missed(List<Impact> impacts) {
+        long instances =
+                impacts.stream()
+                        .flatMap(one -> one.missedMs().keySet().stream())
+                        .distinct()
+                        .count();
+        LongSummaryStatistics gaps =
+                impacts.stream()
+                        .flatMap(one -> one.missedMs().values().stream())
+                        .collect(Collectors.summarizingLong(Long::longValue));
+        return instances == 0
+                ? "consumers missed no instance"
+                : "consumers missed %d instance%s for up to %d s (%d instance-seconds)"
+                        .formatted(
+                                instances,
+                                instances == 1 ? "" : "s",
+                                Math.round(gaps.getMax() / 1000.0),
+                                Math.round(gaps.getSum() / 1000.0));
     }
 
     private static String next(Driver.Outcome outcome) {

@@ -59,12 +59,15 @@ public record UpgradeReport(
         String target = result.progress().target();
         return switch (result.outcome()) {
             case UPGRADED ->
-                    "Upgraded: every node runs Nacos %s, and every gate was passed."
-                            .formatted(target.isEmpty() ? "2.x" : target);
+                    "Upgraded: every node runs %s, and every gate was passed."
+                            .formatted(later(result.progress()));
             case ROLLED_BACK ->
-                    target.isEmpty()
-                            ? "Rolled back: every node runs Nacos 1.x."
-                            : "Rolled back: every node runs the earlier release again.";
+                    "Rolled back%s: every node runs %s."
+                            .formatted(
+                                    result.progress().differences().isEmpty()
+                                            ? ""
+                                            : " with differences",
+                                    earlier(result.progress()));
             case RESTARTED ->
                     "Restarted: every server has started anew, and every gate was passed.";
             case PAUSED -> "Paused before " + next + ".";
@@ -83,6 +86,33 @@ public record UpgradeReport(
             case UNDONE -> "Stopped at " + next + ", which was undone.";
             case INTERRUPTED -> "Interrupted at " + next + ".";
         };
+    }
+
+    private static String later(JobProgress job) {
+        return "Nacos " + (job.later().isEmpty() ? "2.x" : job.later());
+    }
+
+    private static String earlier(JobProgress job) {
+        // a rollback of a roll returns only within its current hop
+        String release =
+                job.steps().stream()
+                        .filter(step -> step.kind() == Step.Kind.ROLL_BACK)
+                        .map(Step::from)
+                        .findFirst()
+                        .orElse(job.earlier());
+        if (!release.isEmpty()) {
+            return "Nacos " + release;
+        }
+        return job.target().isEmpty() ? "Nacos 1.x" : "the earlier release";
+    }
+
+    private String title() {
+        JobProgress progress = result.progress();
+        if (progress.restarts()) {
+            return "Restart of " + later(progress);
+        }
+        return (progress.rollback() ? "Rollback of the upgrade" : "Upgrade")
+                + " from %s to %s".formatted(earlier(progress), later(progress));
     }
 
     public List<String> summary() {
@@ -105,7 +135,8 @@ public record UpgradeReport(
         return switch (result.outcome()) {
             case UPGRADED, RESTARTED -> harmless ? "good" : "open";
             case FAILED, REFUSED -> "bad";
-            case ROLLED_BACK, UNDONE, PAUSED, UNCONFIRMED, INTERRUPTED -> "open";
+            case ROLLED_BACK -> result.progress().differences().isEmpty() ? "open" : "bad";
+            case UNDONE, PAUSED, UNCONFIRMED, INTERRUPTED -> "open";
         };
     }
 
@@ -115,7 +146,8 @@ public record UpgradeReport(
             verdict.add(result.message());
         } else if (!harm().isEmpty()) {
             verdict.add("There was harm on the way: " + harm().get(0));
-        } else if (result.outcome() == Driver.Outcome.ROLLED_BACK) {
+        } else if (result.outcome() == Driver.Outcome.ROLLED_BACK
+                && result.progress().differences().isEmpty()) {
             result.progress().failures().stream()
                     .reduce((first, last) -> last)
                     .map(last -> "The last stop was at " + last.step() + ": " + last.summary())
@@ -125,9 +157,9 @@ public record UpgradeReport(
         <!doctype html>
         <html lang="en"><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width,initial-scale=1">
-        <title>Upgrade %s</title><style>%s</style></head><body>
-        <h1>Upgrade of %s</h1>
-        <p class="note">Job %s. Written at %s by %s.</p>
+        <title>%s</title><style>%s</style></head><body>
+        <h1>%s</h1>
+        <p class="note">Servers: %s. Job %s. Written at %s by %s.</p>
         <p class="verdict %s"><b>%s</b>%s</p>
         %s
         <details><summary>Timeline</summary>
@@ -141,8 +173,9 @@ public record UpgradeReport(
         </body></html>
         """
                 .formatted(
-                        escape(job),
+                        escape(title()),
                         STYLE,
+                        escape(title()),
                         escape(String.join(", ", nodes)),
                         escape(job),
                         now.truncatedTo(ChronoUnit.SECONDS),
@@ -207,7 +240,9 @@ public record UpgradeReport(
                             failure.summary()));
         }
         for (Event event : events) {
-            if (event.kind() != Event.Kind.SAMPLE && event.kind() != Event.Kind.EXPOSURE) {
+            if (event.kind() != Event.Kind.SAMPLE
+                    && event.impact() == null
+                    && event.kind() != Event.Kind.EXPOSURE) {
                 String kind = event.kind().name().toLowerCase(Locale.ROOT);
                 rows.add(new Row(event.atMs(), kind, kind, "", "", event.text()));
             }

@@ -20,12 +20,27 @@ public record Absences(Set<String> live, Map<String, Long> sinceMs, Map<String, 
 
     /** The absences after one more reading. */
     public Absences after(Reading reading, long nowMs) {
+        return after(reading, reading.live(), nowMs);
+    }
+
+    /** The same, where an instance is away as soon as one node lacks it. */
+    public Absences atAnyNodeAfter(Reading reading, long nowMs) {
+        Set<String> everywhere = reading.live();
+        reading.lists().values().forEach(everywhere::retainAll);
+        return after(reading, everywhere, nowMs);
+    }
+
+    private Absences after(Reading reading, Set<String> now, long nowMs) {
         if (reading.listing().isEmpty()) {
             return new Absences(live, sinceMs, Map.of());
         }
-        Set<String> now = reading.live();
+        Set<String> anywhere = reading.live();
         Map<String, Long> away = new HashMap<>(sinceMs);
-        away.values().removeIf(since -> nowMs - since > LONGEST_MS);
+        away.entrySet()
+                .removeIf(
+                        one ->
+                                nowMs - one.getValue() > LONGEST_MS
+                                        && !anywhere.contains(one.getKey()));
         Map<String, Long> back = new HashMap<>(away);
         back.keySet().retainAll(now);
         back.replaceAll((instance, since) -> nowMs - since);

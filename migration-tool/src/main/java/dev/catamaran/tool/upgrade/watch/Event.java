@@ -1,12 +1,19 @@
 package dev.catamaran.tool.upgrade.watch;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An entry of a job's timeline.
  *
  * @param live of a sample, the instances that any node lists
  * @param visible of a sample, those at the node that lists the fewest
+ * @param impact only in an event of that kind
  */
-public record Event(long atMs, Kind kind, String text, int live, int visible) {
+public record Event(
+        long atMs, Kind kind, String text, int live, int visible, @Nullable Impact impact) {
+    public Event(long atMs, Kind kind, String text, int live, int visible) {
+        this(atMs, kind, text, live, visible, null);
+    }
 
     /** What happened. */
     public enum Kind {
@@ -14,6 +21,7 @@ public record Event(long atMs, Kind kind, String text, int live, int visible) {
         EXPOSURE,
 
         SAMPLE,
+        IMPACT,
         /** A symptom, recorded when it has ended. */
         DISTURBANCE,
         HARM,

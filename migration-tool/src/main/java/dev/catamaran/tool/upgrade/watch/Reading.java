@@ -63,6 +63,26 @@ public record Reading(List<NodeReading> nodes) {
                 .collect(Collectors.toMap(NodeReading::address, NodeReading::instances));
     }
 
+    /** The part that clients can see while these nodes refuse them. */
+    public Reading without(Set<String> fenced) {
+        return new Reading(
+                nodes.stream().filter(node -> !fenced.contains(node.address())).toList());
+    }
+
+    /** The lists and writes that failed, apart from those at a server that is down on purpose. */
+    public int failedProbes(Expectation expected) {
+        return nodes.stream()
+                .filter(
+                        node ->
+                                node.answer() == Answer.LISTED
+                                        || !(expected.outage() || expected.excuses(node.address())))
+                .mapToInt(
+                        node ->
+                                node.failedWrites().size()
+                                        + (node.answer() == Answer.LISTED ? 0 : 1))
+                .sum();
+    }
+
     /** Whether any node lists instances. */
     public boolean isServed() {
         return !listing().isEmpty();

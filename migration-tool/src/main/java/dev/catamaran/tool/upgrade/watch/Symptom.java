@@ -4,6 +4,7 @@ import dev.catamaran.tool.upgrade.watch.Reading.Answer;
 import dev.catamaran.tool.upgrade.watch.Reading.NodeReading;
 import dev.catamaran.tool.upgrade.watch.Reading.Write;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -70,6 +71,8 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
                                             new Symptom(
                                                     Kind.FAILED_WRITE, at, write.title(), error)));
         }
+        // failed writes still measure a planned outage
+        symptoms.removeIf(one -> expected.outage() && one.kind() != Kind.FAILED_WRITE);
         return symptoms;
     }
 
@@ -107,6 +110,9 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
     }
 
     Duration limit(Expectation expected) {
+        if (expected.outage()) {
+            return ChronoUnit.FOREVER.getDuration();
+        }
         boolean waits = kind == Kind.FAILED_WRITE && subject.equals(Write.PERSISTENT.title());
         return waits ? kind.limit.plus(expected.writeGap()) : kind.limit;
     }

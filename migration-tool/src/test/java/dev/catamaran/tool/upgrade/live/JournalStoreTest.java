@@ -41,7 +41,9 @@ class JournalStoreTest {
                         List.of(),
                         Map.of(),
                         List.of("127.0.0.1:8848"),
-                        List.of());
+                        List.of(),
+                        "",
+                        "");
 
         assertThatThrownBy(() -> store.save(progress)).isInstanceOf(IOException.class);
         assertThat(JournalStore.progress(job, folder)).isEmpty();

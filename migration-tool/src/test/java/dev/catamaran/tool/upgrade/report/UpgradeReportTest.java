@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Impact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,9 @@ class UpgradeReportTest {
                         List.of(),
                         List.of(
                                 new StepResult(
-                                        "catamaran-1", "a", 10_000, 80_000, "b sees a as DOWN")));
+                                        "catamaran-1", "a", 10_000, 80_000, "b sees a as DOWN")),
+                        "1.4.3",
+                        "2.5.2");
         return new UpgradeReport(
                         "job",
                         List.of("a"),
@@ -88,7 +91,33 @@ class UpgradeReportTest {
                         "nacos1-1: ",
                         "y='44'",
                         "<circle",
-                        "cy='75'")
+                        "cy='69'")
                 .doesNotContain("<b>orders");
+    }
+
+    @Test
+    void theTitleAndTheResultNameTheReleases() {
+        assertThat(html(Outcome.UPGRADED, List.of()))
+                .contains(
+                        "<title>Upgrade from Nacos 1.4.3 to Nacos 2.5.2<",
+                        "<h1>Upgrade from Nacos 1.4.3 to Nacos 2.5.2<",
+                        "every node runs Nacos 2.5.2");
+    }
+
+    @Test
+    void theSummaryAddsUpWhatConsumersMissed() {
+        Event gap =
+                new Event(
+                        1,
+                        Event.Kind.IMPACT,
+                        "",
+                        0,
+                        0,
+                        new Impact(2, Map.of("x", 4_000L, "y", 2_000L)));
+        assertThat(html(Outcome.UPGRADED, List.of(gap, gap)))
+                .contains(
+                        "consumers missed 2 instances for up to 4 s (12 instance-seconds), and 4 of"
+                                + " the")
+                .doesNotContain("no harm");
     }
 }

@@ -1,0 +1,54 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.release.DerbyRemedy;
+import dev.catamaran.tool.schema.DatabaseSettings;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CheckTextTest {
+    @Test
+    void notesAreGrouped() {
+        assertThat(
+                        CheckText.notes(
+                                List.of(
+                                        "a flag is dropped",
+                                        "a: Security: logins are off",
+                                        "Callers: the console moves")))
+                .containsExactly(
+                        "What callers will notice:",
+                        "  - the console moves",
+                        "Security:",
+                        "  - a: logins are off",
+                        "Other notes:",
+                        "  - a flag is dropped");
+    }
+
+    @Test
+    void aClusterOnDerbyGetsItsRemedyOnce() {
+        List<Finding> findings = new ArrayList<>();
+        for (String node : List.of("a", "b", "c")) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "no-way",
+                            node + ": embedded; " + DerbyRemedy.TEXT,
+                            "remove this obstacle"));
+            findings.add(
+                    new Finding(
+                            node,
+                            "embedded-derby",
+                            "it uses Derby",
+                            DatabaseSettings.embeddedRemedy(node)));
+            findings.add(new Finding(node, "disk", "it is full", "free 1 GB"));
+        }
+        findings.add(new Finding("", "no-way", "embedded", DerbyRemedy.TEXT));
+        assertThat(String.join("\n", CheckText.findings(findings)))
+                .containsOnlyOnce(DerbyRemedy.TEXT)
+                .containsOnlyOnce("free 1 GB")
+                .containsSubsequence(
+                        "embedded-derby at c", "Do: ", "disk at a", "disk at c", "Do: free");
+    }
+}
