@@ -149,7 +149,17 @@ final class CarriedSettings {
         keys.addAll(WELL_KNOWN);
         keys.addAll(RENAMED.keySet());
         for (String key : keys) {
-            member.source(key).ifPresent(source -> fates.add(decide(key, source)));
+            member.source(key)
+                    .ifPresent(
+                            source ->
+                                    fates.add(
+                                            database.reads(key) || !key.matches("[a-zA-Z.]+")
+                                                    ? decide(key, source)
+                                                    : Setting.unnecessary(
+                                                            key,
+                                                            source,
+                                                            "the earlier release does not read"
+                                                                    + " it")));
         }
         if (database.process()
                 .flatMap(read -> MemberVersion.parse(read.version()))

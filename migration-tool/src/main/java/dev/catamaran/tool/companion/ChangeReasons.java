@@ -47,6 +47,10 @@ record ChangeReasons(List<Setting> fates) {
                             "nacos\\.core\\.(auth\\.(admin|console)|api\\.compatibility)\\..*",
                             "the admin API and the console stay as they were"),
                     Map.entry(
+                            "web\\..*|management\\.server\\.port",
+                            "the console is a second web server, and must not take the ports of the"
+                                    + " first"),
+                    Map.entry(
                             "management\\.endpoints\\..*",
                             "the earlier release served these routes"));
 

@@ -14,6 +14,7 @@ import dev.catamaran.tool.schema.DatabaseSettings;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -170,7 +171,12 @@ final class CompanionSettings {
     }
 
     private void copyContextPath() {
-        String[] keys = {CONTEXT_PATH, "server.servlet.context-path", "server.contextPath"};
+        // Spring takes both spellings for one key, so an option or a variable wins in either
+        String[] keys =
+                Stream.of(CONTEXT_PATH, "server.servlet.context-path", "server.contextPath")
+                        .filter(database::reads)
+                        .sorted(Comparator.comparing(key -> !member.isOverridden(key)))
+                        .toArray(String[]::new);
         boolean setEmpty = Stream.of(keys).anyMatch(key -> member.source(key).isPresent());
         String path = member.get(keys).orElse(setEmpty ? "" : "/nacos").replaceAll("^/+|/+$", "");
         settings.put(CONTEXT_PATH, "/" + path);
@@ -239,7 +245,7 @@ final class CompanionSettings {
         // members prove themselves by the identity pair, which anyone's user agent would bypass;
         // during a roll, the old servers may have no other proof
         settings.put(TRUST_AGENT, Boolean.toString(database.direct() && member.isOn(TRUST_AGENT)));
-        member.get(EXPIRY, OLD_EXPIRY).ifPresent(seconds -> settings.put(EXPIRY, seconds));
+        database.inForce(EXPIRY, OLD_EXPIRY).ifPresent(seconds -> settings.put(EXPIRY, seconds));
         copySecret(enabled);
         Optional<String> key = member.get("catamaran.identity.key", IDENTITY_KEY);
         Optional<String> value = member.get("catamaran.identity.value", IDENTITY_VALUE);
@@ -255,7 +261,7 @@ final class CompanionSettings {
     private void copySecret(boolean logins) {
         List<String> secrets =
                 Stream.of(SECRET, OLD_SECRET)
-                        .flatMap(key -> member.get(key).stream())
+                        .flatMap(key -> database.inForce(key).stream())
                         .flatMap(secret -> forNextServers(secret).stream())
                         .distinct()
                         .toList();

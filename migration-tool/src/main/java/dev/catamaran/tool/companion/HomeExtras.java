@@ -11,9 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** The plugins and the log configuration of a 1.x home, which the next servers do not get. */
+/** The log configuration of a 1.x home, which the next servers do not get. */
 final class HomeExtras {
 
     /** The start of the SHA-256, without white space, of each file that 1.3.0 to 3.0.3 shipped. */
@@ -33,15 +32,6 @@ final class HomeExtras {
 
     static List<Setting> fates(Path home, NacosProperties settings) throws IOException {
         List<Setting> fates = new ArrayList<>();
-        Path plugins = home.resolve("plugins");
-        if (Files.isDirectory(plugins)) {
-            try (Stream<Path> files = Files.walk(plugins.resolve("."))) {
-                files.map(file -> home.normalize().relativize(file.normalize()).toString())
-                        .filter(name -> name.endsWith(".jar"))
-                        .sorted()
-                        .forEach(name -> fates.add(plugin(name)));
-            }
-        }
         String key = "conf/nacos-logback.xml";
         Path file = home.resolve(logConfiguration(settings, key));
         if (Files.isRegularFile(file)) {
@@ -63,16 +53,6 @@ final class HomeExtras {
         } catch (NacosProperties.UnresolvedException listedWithItsKey) {
             return fallback;
         }
-    }
-
-    private static Setting plugin(String name) {
-        return name.contains("mysql-connector")
-                ? Setting.unnecessary(name, "plugin", "Nacos 2.x has its own MySQL driver")
-                : Setting.lost(
-                        name,
-                        "plugin",
-                        "it is not loaded; put its build for Nacos 2.x into that distribution's"
-                                + " plugins");
     }
 
     private static String digest(byte[] file) {

@@ -164,8 +164,10 @@ public final class ImageVariables {
         // with a warm-up it would wait for ever for a peer to load instances from
         settings.put("nacos.naming.data.warmup", "false");
         if (nacos3) {
-            settings.putAll(Nacos3Settings.forTrial());
+            settings.putAll(Nacos3Settings.forTrial(DatabaseSettings.of(process).embedded()));
         }
+        // on the host's network, the running server holds these ports
+        Nacos3Settings.extraPorts(key -> settings.get(key)).forEach(key -> settings.put(key, "0"));
         if (DatabaseSettings.of(process).embedded()) {
             // its own Derby is empty, and so has no user
             settings.put(NacosProperties.LOGINS, "false");
@@ -218,8 +220,10 @@ public final class ImageVariables {
         if (old.source(BASE_DIR).isPresent() && old.get(BASE_DIR).isEmpty()) {
             settings.put(BASE_DIR, "file:.");
         }
-        if (DatabaseSettings.of(process).embedded() && old.get(PLATFORM).isPresent()) {
-            settings.put(PLATFORM, "");
+        for (String key : List.of(PLATFORM, "spring.sql.init.platform")) {
+            if (DatabaseSettings.of(process).embedded() && old.get(key).isPresent()) {
+                settings.put(key, "");
+            }
         }
         if (nacos3) {
             Nacos3Settings.convert(settings, derived.carried().properties(), seed);

@@ -85,6 +85,7 @@ record InPlaceSettings(NacosProperties old, String scripts) {
                         : Optional.ofNullable(file.get(key));
         try {
             return text.filter(this::outlastsScripts)
+                    .filter(any -> !old.source(key).equals(Optional.of(RunningServer.JAR)))
                     .filter(any -> old.get(key).orElse("").equals(value));
         } catch (NacosProperties.UnresolvedException unused) {
             return Optional.empty();

@@ -117,8 +117,9 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
      * Shell assignments for Nacos's {@code startup.sh}.
      *
      * @param takesMemory whether the script obeys CUSTOM_NACOS_MEMORY, as it does from 2.4 on
+     * @param inherited the flags that the server gets besides
      */
-    String forStartScript(boolean takesMemory, int heapMb) {
+    String forStartScript(boolean takesMemory, int heapMb, List<String> inherited) {
         SortedMap<String, String> all = new TreeMap<>(variables);
         all.put("JAVA_OPT", String.join(" ", options));
         if (!memory.isEmpty()) {
@@ -130,6 +131,17 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
             all.put(
                     "_JAVA_OPTIONS",
                     "-Xms%dm -Xmn%dm %s".formatted(heapMb, heapMb / 2, String.join(" ", memory)));
+        }
+        if (inherited.stream()
+                .anyMatch(
+                        flag ->
+                                flag.matches(
+                                        "-XX:\\+Use(G1|Parallel(Old)?|Serial|Shenandoah)GC"))) {
+            // From 2.3.0 on, the script adds CMS on Java 8, and Java refuses two collectors.
+            all.merge(
+                    "_JAVA_OPTIONS",
+                    "-XX:+IgnoreUnrecognizedVMOptions -XX:-UseConcMarkSweepGC",
+                    (heap, collector) -> heap + " " + collector);
         }
         StringBuilder text = new StringBuilder("# Export these before bin/startup.sh.\n");
         all.forEach(

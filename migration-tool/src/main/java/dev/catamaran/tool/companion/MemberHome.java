@@ -57,6 +57,19 @@ record MemberHome(Path folder, DatabaseSettings database, Set<Member> members) {
         List<Setting> settings = new ArrayList<>(derived.carried().fates());
         database.process().ifPresent(read -> settings.addAll(JvmSettings.fates(read.command())));
         settings.addAll(HomeExtras.fates(folder, database.properties()));
+        Optional<InheritedEnvironment> inPlace = InheritedEnvironment.read(folder, environment);
+        if (inPlace.isPresent()) {
+            settings.replaceAll(setting -> inPlace.get().correct(setting, true));
+        } else {
+            Plugins.inFolders(folder)
+                    .forEach(
+                            plugin ->
+                                    settings.add(
+                                            Setting.lost(
+                                                    plugin,
+                                                    Plugins.SOURCE,
+                                                    "only the distribution's plugins are loaded")));
+        }
         settings.stream()
                 .filter(Setting::needsAccept)
                 .forEach(lost -> notes.add("Dropped %s: %s.".formatted(lost.key(), lost.effect())));

@@ -8,12 +8,23 @@ import dev.catamaran.registry.settings.NacosProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the settings of Nacos 2.x into those that give 3.x the same address and logins. Pure. */
 public final class Nacos3Settings {
     public static final String PORT = "nacos.server.main.port";
     public static final String CONTEXT_PATH = "nacos.server.contextPath";
     private static final String AUTH = "nacos.core.auth.";
+
+    private static final String MANAGEMENT_PORT = "management.server.port";
+
+    /** Holds the management port of the main web server; see {@link #separateConsole}. */
+    private static final String MAIN_MANAGEMENT_PORT = "web.management-port.false";
+
+    private static final String IS_CONSOLE = "${spring.web.resources.add-mappings:true}";
 
     private static final List<String> APIS = List.of("admin", "console");
 
@@ -53,6 +64,17 @@ public final class Nacos3Settings {
         String path = requireNonNull(settings.remove(CompanionSettings.CONTEXT_PATH));
         settings.put(CONTEXT_PATH, path);
         settings.put("nacos.console.remote.server.context-path", path);
+        String management = settings.getOrDefault(MANAGEMENT_PORT, "");
+        if (management.equals("-1")) {
+            // after an earlier upgrade, the reading has the console's value
+            management = settings.getOrDefault(MAIN_MANAGEMENT_PORT, "");
+        }
+        if (!management.isEmpty()) {
+            // both web servers would bind this port, so the console gets no actuator
+            settings.put(MAIN_MANAGEMENT_PORT, management);
+            settings.put("web.management-port.true", "-1");
+            settings.put(MANAGEMENT_PORT, "${web.management-port." + IS_CONSOLE + "}");
+        }
         for (String api : APIS) {
             // a reference, so that turning logins on later closes these too
             String key = AUTH + api + ".enabled";
@@ -83,7 +105,7 @@ public final class Nacos3Settings {
         settings.putAll(
                 Map.of(
                         "web.is-console",
-                        "${spring.web.resources.add-mappings:true}",
+                        IS_CONSOLE,
                         "web.port.false",
                         "${" + PORT + "}",
                         "web.port.true",
@@ -99,10 +121,53 @@ public final class Nacos3Settings {
     }
 
     /**
-     * What keeps a trial from taking the console's port, and from copying the default namespace.
+     * Separates the console if an option or a variable sets one of these keys, since a unit would
+     * pass that on. Returns the entries that must then override it; otherwise none.
      */
-    public static Map<String, String> forTrial() {
-        return Map.of("nacos.console.port", "0", "nacos.config.namespace.compatible.mode", "false");
+    static Map<String, String> overrideInherited(
+            Map<String, String> settings, NacosProperties old) {
+        List<String> shared =
+                List.of(
+                        "server.port",
+                        CompanionSettings.CONTEXT_PATH,
+                        "server.servlet.context-path",
+                        MANAGEMENT_PORT);
+        if (shared.stream().noneMatch(old::isOverridden)
+                && !settings.containsKey("web.is-console")) {
+            return Map.of();
+        }
+        separateConsole(settings);
+        Map<String, String> entries = new TreeMap<>(settings);
+        entries.keySet().retainAll(shared);
+        return entries;
+    }
+
+    /**
+     * What keeps a trial from taking the console's port, and from copying the default namespace in
+     * a shared database.
+     */
+    public static Map<String, String> forTrial(boolean ownStore) {
+        return ownStore
+                ? Map.of("nacos.console.port", "0")
+                : Map.of(
+                        "nacos.console.port",
+                        "0",
+                        "nacos.config.namespace.compatible.mode",
+                        "false");
+    }
+
+    /** The keys of the optional ports that a server of 2.x or 3.x opens with these settings. */
+    public static List<String> extraPorts(Function<String, @Nullable String> settings) {
+        return Stream.concat(
+                        Stream.of(MANAGEMENT_PORT, MAIN_MANAGEMENT_PORT)
+                                .filter(key -> String.valueOf(settings.apply(key)).matches("\\d+")),
+                        Stream.of("nacos.istio.mcp.server.", "nacos.ai.mcp.registry.")
+                                .filter(
+                                        prefix ->
+                                                Boolean.parseBoolean(
+                                                        settings.apply(prefix + "enabled")))
+                                .map(prefix -> prefix + "port"))
+                .toList();
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
@@ -33,7 +34,12 @@ public final class RunningServer {
     private static final int START_SLACK_SECONDS = 2;
 
     /** The variable in which an earlier upgrade has put the settings of a container. */
-    private static final String INLINE = "SPRING_APPLICATION_JSON";
+    static final String INLINE = "SPRING_APPLICATION_JSON";
+
+    /** The source of the settings inside the jar. */
+    static final String JAR = "the server's jar";
+
+    private static final String LOCATION = "spring.config.additional-location";
 
     private RunningServer() {}
 
@@ -66,14 +72,11 @@ public final class RunningServer {
     public static ProcessSettings read(Path root, Path home, Path proc, Instant started)
             throws IOException, Refusal {
         List<String> words;
-        Map<String, String> environment = new HashMap<>();
+        Map<String, String> environment;
         Path directory;
         try {
             words = strings(proc.resolve("cmdline"));
-            for (String variable : strings(proc.resolve("environ"))) {
-                String[] pair = variable.split("=", 2);
-                environment.put(pair[0], pair.length == 2 ? pair[1] : "");
-            }
+            environment = variables(proc.resolve("environ"));
             directory = Files.readSymbolicLink(proc.resolve("cwd"));
         } catch (IOException unreadable) {
             throw new Refusal(
@@ -81,7 +84,8 @@ public final class RunningServer {
                                     + " user that runs Nacos.")
                             .formatted(proc));
         }
-        JavaCommand command = JavaCommand.parse(words, environment);
+        JavaCommand command =
+                withCodePaths(JavaCommand.parse(words, environment), environment, directory);
         String named = command.options().get("nacos.home");
         if (named == null
                 || !Files.exists(below(root, directory.resolve(named)))
@@ -110,7 +114,9 @@ public final class RunningServer {
                 NacosProperties known =
                         new ProcessSettings(version, files, command, environment).properties();
                 List<Path> paths = new ArrayList<>();
-                paths.add(home.toAbsolutePath().resolve("conf/application.properties"));
+                if (version.isEmpty()) {
+                    paths.add(home.toAbsolutePath().resolve("conf/application.properties"));
+                }
                 ProcessSettings.locations(known).forEach(at -> paths.add(directory.resolve(at)));
                 inline.map(json -> json.entries().get(MountedSettings.IMPORT)).stream()
                         .flatMap(imports -> Stream.of(imports.split(",")))
@@ -120,13 +126,92 @@ public final class RunningServer {
                                                 directory.resolve(
                                                         at.replaceFirst(
                                                                 "^(optional:)?file:", ""))));
+                // From 1.4.1 on, Nacos loads one file before Spring does, which makes it the
+                // strongest.
+                boolean preloads = !version.matches("|1\\.([0-3]\\.|4\\.0).*");
+                Optional<Path> preloaded =
+                        preloadedFile(known)
+                                .map(directory::resolve)
+                                .filter(file -> preloads && Files.isRegularFile(below(root, file)));
+                preloaded.ifPresent(paths::add);
                 files = files(jar, root, paths, started.plusSeconds(START_SLACK_SECONDS));
+                if (preloads && preloaded.isEmpty()) {
+                    files.remove(0);
+                    files.add(new SettingsFile(JAR, jar.orElseThrow().defaults(), false));
+                }
             }
             inline.ifPresent(files::add);
             return ProcessSettings.of(version, files, command, environment);
         } catch (SchemaException | NacosProperties.UnresolvedException unreadable) {
             throw new Refusal(String.valueOf(unreadable.getMessage()));
         }
+    }
+
+    /** The command with absolute paths to its code, since a reading keeps no working directory. */
+    private static JavaCommand withCodePaths(
+            JavaCommand command, Map<String, String> environment, Path directory) {
+        Map<String, String> options = new TreeMap<>(command.options());
+        String path =
+                options.getOrDefault("loader.path", environment.getOrDefault("LOADER_PATH", ""));
+        if (!path.isEmpty()) {
+            options.put(
+                    "loader.path",
+                    Stream.of(path.split(","))
+                            .map(
+                                    entry ->
+                                            directory
+                                                    .resolve(
+                                                            entry.strip()
+                                                                    .replaceFirst("^file:", ""))
+                                                    .toString())
+                            .collect(Collectors.joining(",")));
+        }
+        return new JavaCommand(
+                options,
+                command.arguments(),
+                command.flags(),
+                command.jar().isEmpty() ? "" : directory.resolve(command.jar()).toString());
+    }
+
+    /** Nacos looks only at the last location, and otherwise takes the file inside its jar. */
+    private static Optional<Path> preloadedFile(NacosProperties settings) {
+        return settings.get(LOCATION)
+                .map(all -> all.substring(all.lastIndexOf(',') + 1))
+                .filter(last -> last.startsWith("file:"))
+                .map(last -> Path.of(last.substring("file:".length()), "application.properties"));
+    }
+
+    /** Names the keys that the operator's files set in vain. */
+    static Optional<String> overriddenByJar(ProcessSettings process) {
+        Map<String, String> weaker = new TreeMap<>();
+        for (SettingsFile file : process.files()) {
+            if (file.name().equals(JAR)) {
+                weaker.entrySet()
+                        .removeIf(
+                                entry ->
+                                        file.entries()
+                                                .getOrDefault(entry.getKey(), entry.getValue())
+                                                .equals(entry.getValue()));
+                return Optional.of(weaker.keySet())
+                        .filter(keys -> !keys.isEmpty())
+                        .map(
+                                keys ->
+                                        "The server takes %s from its jar and not from its files, since %s does not end with a file: folder. The target gets the values in force."
+                                                .formatted(keys, LOCATION));
+            }
+            weaker.putAll(file.entries());
+        }
+        return Optional.empty();
+    }
+
+    /** Reads the {@code environ} file of a process. */
+    static Map<String, String> variables(Path environ) throws IOException {
+        Map<String, String> variables = new HashMap<>();
+        for (String variable : strings(environ)) {
+            String[] pair = variable.split("=", 2);
+            variables.put(pair[0], pair.length == 2 ? pair[1] : "");
+        }
+        return variables;
     }
 
     private static List<SettingsFile> files(
@@ -136,7 +221,7 @@ public final class RunningServer {
         // 1.4.8 ships no token secret in conf, and signs with the one inside its jar
         Map<String, String> defaults = new TreeMap<>(jar.map(ServerJar::defaults).orElse(Map.of()));
         defaults.keySet().removeIf(key -> !key.startsWith("nacos.core.auth."));
-        files.add(new SettingsFile("the server's jar", defaults, false));
+        files.add(new SettingsFile(JAR, defaults, false));
         for (Path path : paths) {
             String name = path.normalize().toString();
             for (String ending : List.of(".yml", ".yaml")) {

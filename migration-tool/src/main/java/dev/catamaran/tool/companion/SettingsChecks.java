@@ -93,7 +93,9 @@ final class SettingsChecks {
                                                 + " the server without it."))
                 .forEach(findings::add);
         for (ProcessSettings.SettingsFile file : process.files()) {
-            if (logins && file.changed() && holdsCredentials(settings, file.name())) {
+            if (logins
+                    && file.changed()
+                    && holdsCredentials(DatabaseSettings.of(process), file.name())) {
                 findings.add(
                         new Finding(
                                 "changed-settings",
@@ -109,13 +111,16 @@ final class SettingsChecks {
     }
 
     /** Whether a secret or an identity that the running server relies on comes from this file. */
-    private static boolean holdsCredentials(NacosProperties settings, String file) {
+    private static boolean holdsCredentials(DatabaseSettings server, String file) {
+        NacosProperties settings = server.properties();
         String agent = AUTH + "enable.userAgentAuthWhite";
         boolean trustsAgent = settings.get(agent).isEmpty() || settings.isOn(agent);
         boolean stock =
                 settings.get(CompanionSettings.OLD_SECRET).orElse("").startsWith(STOCK_SECRET);
         Optional<String> source = Optional.of(file);
-        return (!stock && settings.source(CompanionSettings.OLD_SECRET).equals(source))
+        return (!stock
+                        && server.reads(CompanionSettings.OLD_SECRET)
+                        && settings.source(CompanionSettings.OLD_SECRET).equals(source))
                 || (!trustsAgent
                         && settings.source(CompanionSettings.IDENTITY_VALUE).equals(source));
     }

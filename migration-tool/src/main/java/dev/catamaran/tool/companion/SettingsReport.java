@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,20 @@ public record SettingsReport(
         CompanionSettings derived = new CompanionSettings(read, home.toString());
         List<Setting> settings = new ArrayList<>(derived.carried().fates());
         read.process().ifPresent(process -> settings.addAll(JvmSettings.fates(process.command())));
+        Optional<InheritedEnvironment> inPlace = InheritedEnvironment.read(home, environment);
+        inPlace.ifPresent(
+                inherited -> settings.replaceAll(one -> inherited.correct(one, read.direct())));
+        List<String> plugins = Plugins.ofServer(home, read.process());
+        List<List<String>> later = new ArrayList<>();
+        if (!plugins.isEmpty() && nacos.isPresent()) {
+            List<String> staying = inPlace.isPresent() ? Plugins.inFolders(home) : List.of();
+            for (Path folder : distributions(nacos.get(), environment)) {
+                later.add(
+                        Stream.concat(staying.stream(), Plugins.ofDistribution(folder).stream())
+                                .toList());
+            }
+        }
+        plugins.forEach(plugin -> settings.add(Plugins.fate(plugin, later, read.direct())));
         settings.addAll(HomeExtras.fates(home, properties));
 
         List<Finding> findings = new ArrayList<>(derived.findings());
@@ -85,6 +100,7 @@ public record SettingsReport(
                                     settings.removeIf(one -> one.key().equals(lost.key()));
                                     settings.add(lost);
                                 });
+                RunningServer.overriddenByJar(process).ifPresent(notes::add);
                 notes.addAll(SecurityNotes.of(read, derived, logins));
                 SettingsChecks.legacyConsoleLogin(properties, logins)
                         .filter(lost -> !read.direct() || read.nacos1())
@@ -116,6 +132,42 @@ public record SettingsReport(
                 read.process().map(process -> process.command().heapMb()).orElse(0),
                 notes,
                 findings.isEmpty() && read.standalone() && read.embedded());
+    }
+
+    /**
+     * The target, and the releases on the way, whose folders the host scripts name one per line.
+     */
+    private static List<Path> distributions(Path target, Map<String, String> environment) {
+        return Stream.concat(
+                        Stream.of(target),
+                        environment.getOrDefault("CATAMARAN_VIA_FOLDERS", "").lines().map(Path::of))
+                .toList();
+    }
+
+    /** The plugins that would be lost, as far as this report knows the later releases. */
+    public List<String> lostPlugins() {
+        return settings.stream()
+                .filter(one -> one.source().equals(Plugins.SOURCE) && one.needsAccept())
+                .map(Setting::key)
+                .toList();
+    }
+
+    /** This report, given the plugins of each later release. */
+    public SettingsReport withPlugins(List<List<String>> later, boolean direct) {
+        return new SettingsReport(
+                logins,
+                settings.stream()
+                        .map(
+                                one ->
+                                        one.source().equals(Plugins.SOURCE)
+                                                ? Plugins.fate(one.key(), later, direct)
+                                                : one)
+                        .toList(),
+                findings,
+                digests,
+                heapMb,
+                notes,
+                derby);
     }
 
     private static Map<String, String> digests(

@@ -13,13 +13,13 @@ import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the Nacos that takes the place of a member, or of an earlier release. */
 public final class SuccessorSettings {
@@ -120,12 +120,17 @@ public final class SuccessorSettings {
         if (NacosReleases.ignoresStoredSwitches(nacos.version())) {
             settings.put(APPLY_STORED_SWITCHES, "true");
         }
+        Map<String, String> overrides = Map.of();
         if (NacosReleases.isNacos3(nacos.version())) {
             String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
             Nacos3Settings.convert(
                     settings,
                     derived.carried().properties(),
                     saved.isEmpty() ? Optional.empty() : AuthSecretSeed.read(Path.of(saved)));
+            if (inHome.isPresent()) {
+                overrides =
+                        Nacos3Settings.overrideInherited(settings, member.database().properties());
+            }
         }
         Properties properties = new Properties();
         properties.putAll(settings);
@@ -145,10 +150,19 @@ public final class SuccessorSettings {
                 Files.isRegularFile(script)
                         && Files.readString(script, ISO_8859_1).contains("CUSTOM_NACOS_MEMORY");
         Optional<ProcessSettings> process = member.database().process();
+        JvmSettings jvm =
+                JvmSettings.of(process, derived.carried(), JvmSettings.installedLocales());
+        if (!overrides.isEmpty()) {
+            jvm.variables()
+                    .put(RunningServer.INLINE, JsonMapper.shared().writeValueAsString(overrides));
+        }
         String variables =
-                JvmSettings.of(process, derived.carried(), JvmSettings.installedLocales())
-                        .forStartScript(
-                                takesMemory, process.map(old -> old.command().heapMb()).orElse(0));
+                jvm.forStartScript(
+                        takesMemory,
+                        process.map(old -> old.command().heapMb()).orElse(0),
+                        InheritedEnvironment.read(member.folder(), environment)
+                                .map(inherited -> inherited.command().flags())
+                                .orElse(List.of()));
         DurableFiles.replace(folder.resolve("conf/catamaran.env"), variables.getBytes(UTF_8));
         return notes;
     }
@@ -156,14 +170,7 @@ public final class SuccessorSettings {
     private static byte[] edited(
             Path home, NacosProperties old, CompanionSettings derived, Map<String, String> wanted)
             throws IOException {
-        StringBuilder scripts = new StringBuilder();
-        try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(home.resolve("bin"), "startup*.sh")) {
-            for (Path script : files) {
-                scripts.append(Files.readString(script, ISO_8859_1));
-            }
-        }
-        return new InPlaceSettings(old, scripts.toString())
+        return new InPlaceSettings(old, InheritedEnvironment.startScripts(home))
                 .edit(
                         Files.readAllBytes(home.resolve("conf/application.properties")),
                         wanted,

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the home of a Nacos server or Catamaran member says about its config database. The accessors
@@ -120,27 +121,45 @@ public record DatabaseSettings(
         }
     }
 
+    /**
+     * Whether the server's release reads a key that has another name in others; true if the release
+     * is unknown.
+     */
+    public boolean reads(String key) {
+        String version = process.map(ProcessSettings::version).orElse("");
+        if (key.equals("spring.sql.init.platform")) {
+            return !nacos1 && !version.matches("2\\.[01]\\..*");
+        }
+        String unread = version.matches("(1|2\\.0)\\..*") ? "plugin.nacos" : "default";
+        return version.isEmpty()
+                || !(key.startsWith("nacos.core.auth." + unread + ".token.")
+                        || key.equals("server.contextPath"));
+    }
+
+    /** The value of the first of these keys that the server reads and that has one. */
+    public Optional<String> inForce(String... keys) {
+        return properties.get(Stream.of(keys).filter(this::reads).toArray(String[]::new));
+    }
+
     /** In lower case, such as {@code mysql}. */
     public String platform() {
         String named =
-                (nacos1
-                                ? properties.get("spring.datasource.platform")
-                                : properties.get(
-                                        "spring.sql.init.platform", "spring.datasource.platform"))
+                inForce("spring.sql.init.platform", "spring.datasource.platform")
                         .orElse("")
                         .toLowerCase(Locale.ROOT);
-        // The official image's default is two quote characters. Nacos 1.x knows no word but mysql,
+        // The official image's default is two quote characters. Before 2.2, Nacos knows only mysql,
         // although forks of it know other databases, whose URLs then show it.
         boolean understood =
                 named.equals("mysql")
                         || (named.matches("\\w+")
-                                && (!nacos1
+                                && (reads("spring.sql.init.platform")
                                         || url(0).filter(
                                                         url ->
                                                                 !url.matches(
                                                                         "jdbc:(mysql|mariadb):.*"))
                                                 .isPresent()));
-        if (understood) {
+        // the word derby selects nothing: a cluster server embeds only with -DembeddedStorage
+        if (understood && !(named.equals("derby") && process.isPresent())) {
             return named;
         }
         return mayEmbed ? "derby" : "mysql";
@@ -163,15 +182,23 @@ public record DatabaseSettings(
     }
 
     public Optional<String> url(int index) {
-        return properties.get("db.url." + index, "db.url");
+        return properties.get("db.url." + index, "db.url[" + index + "]", "db.url");
     }
 
     public Optional<String> user(int index) {
-        return properties.get("db.user." + index, "db.user.0", "db.user");
+        return properties.get(
+                "db.user." + index, "db.user[" + index + "]", "db.user.0", "db.user[0]", "db.user");
     }
 
     public String password(int index) {
-        return properties.get("db.password." + index, "db.password.0", "db.password").orElse("");
+        return properties
+                .get(
+                        "db.password." + index,
+                        "db.password[" + index + "]",
+                        "db.password.0",
+                        "db.password[0]",
+                        "db.password")
+                .orElse("");
     }
 
     /** What to do about a home that is {@link #embedded}. */

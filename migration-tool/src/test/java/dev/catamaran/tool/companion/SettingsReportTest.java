@@ -1,5 +1,6 @@
 package dev.catamaran.tool.companion;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,14 +8,21 @@ import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +57,10 @@ class SettingsReportTest {
     private Instant started = Instant.MAX.minusSeconds(60);
 
     private String release = "1.4.1";
+
+    private String location = "file:HOME/conf/";
+    private final Map<String, byte[]> inJar = new HashMap<>();
+    private final Map<String, String> environment = new HashMap<>();
 
     @Test
     void theMetricsRouteThatNacos20HasInItsJarStaysOn() throws Exception {
@@ -275,7 +287,7 @@ class SettingsReportTest {
 
     @Test
     void pluginsAndAChangedLogConfigurationAreListed() throws Exception {
-        ProcessSettings process = process("", "", "");
+        ProcessSettings process = process("", "-Dloader.path=member/plugins/cmdb", "");
         Files.createFile(Files.createDirectories(home().resolve("plugins/cmdb")).resolve("a.jar"));
         Files.writeString(home().resolve("conf/nacos-logback.xml"), "<configuration/>");
 
@@ -396,12 +408,18 @@ class SettingsReportTest {
     private ProcessSettings process(String more, String flags, String environ) throws Exception {
         Path home = CompanionFiles.home(folder, FILE + more);
         Path jar = CompanionFiles.distribution(folder, release).resolve("target/nacos-server.jar");
+        try (FileSystem zip = FileSystems.newFileSystem(jar)) {
+            for (Map.Entry<String, byte[]> entry : inJar.entrySet()) {
+                Files.createDirectories(zip.getPath(entry.getKey()).getParent());
+                Files.write(zip.getPath(entry.getKey()), entry.getValue());
+            }
+        }
         Path proc = Files.createDirectories(folder.resolve("proc"));
         String command =
                 ("java -server %s -Dnacos.member.list= -Dnacos.home=%s -jar %s"
-                                + " --spring.config.additional-location=file:%s/conf/"
+                                + " --spring.config.additional-location=%s"
                                 + " --server.max-http-header-size=524288 nacos.nacos")
-                        .formatted(flags, home, jar, home);
+                        .formatted(flags, home, jar, location.replace("HOME", home.toString()));
         Files.writeString(proc.resolve("cmdline"), command.replaceAll(" +", "\0"));
         Files.writeString(proc.resolve("environ"), environ);
         Files.deleteIfExists(proc.resolve("cwd"));
@@ -420,7 +438,7 @@ class SettingsReportTest {
                 Optional.of(CompanionFiles.distribution(folder, target)),
                 Optional.of(ADDRESS),
                 "salt",
-                Map.of());
+                environment);
     }
 
     @Test
@@ -465,5 +483,135 @@ class SettingsReportTest {
         return new ImageVariables(process, "3.0.3", Optional.empty(), List.of(mounts))
                 .nacos2()
                 .get("SPRING_APPLICATION_JSON");
+    }
+
+    /** Spring reads a folder without "file:" too, but the jar's own file then overrides it. */
+    @ParameterizedTest
+    @CsvSource({
+        "2.2.3, file:HOME/conf/, /registry, true",
+        "2.2.3, HOME/conf/, /nacos, true",
+        "1.4.1, optional:file:HOME/conf/, /nacos, true",
+        "1.4.0, HOME/conf/, /registry, true",
+        "2.2.3, '', /nacos, false"
+    })
+    void filesCountAsTheReleaseReadsThem(String version, String given, String path, boolean read)
+            throws Exception {
+        release = version;
+        location = given;
+        inJar.put(
+                "BOOT-INF/classes/application.properties",
+                "server.servlet.contextPath=/nacos".getBytes(UTF_8));
+        ProcessSettings process = process("server.servlet.contextPath=/registry", "", "");
+        assertThat(new ImageVariables(process).contextPath()).isEqualTo(path);
+        assertThat(process.properties().get("db.user").isPresent()).isEqualTo(read);
+        assertThat(RunningServer.overriddenByJar(process).isPresent())
+                .isEqualTo(read && path.equals("/nacos"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.4.8, '', 1", "2.0.4, '', 1", "2.1.0, AAAA, 2", "2.5.1, AAAA, 2"})
+    void theReleaseDecidesWhichTokenKeysCount(String version, String prefix, String expiry)
+            throws Exception {
+        release = version;
+        String lines =
+                String.join(
+                        "\n",
+                        CompanionSettings.SECRET + "=AAAA" + SECRET,
+                        CompanionSettings.OLD_EXPIRY + "=1",
+                        CompanionSettings.EXPIRY + "=2");
+        assertThat(
+                        new CompanionSettings(
+                                        DatabaseSettings.of(process(lines, LOGINS, "")), "home")
+                                .forSuccessor(Map.of()))
+                .containsEntry(CompanionSettings.SECRET, prefix + SECRET)
+                .containsEntry(CompanionSettings.EXPIRY, expiry);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.0.3, datasource.platform=derby, '', mysql",
+        "2.1.2, datasource.platform=mariadb, '', mysql",
+        "2.2.3, sql.init.platform=derby, '', mysql",
+        "2.2.3, sql.init.platform=derby, -DembeddedStorage=true, derby",
+        "2.1.2, sql.init.platform=mysql, -Dnacos.standalone=true, derby",
+        "2.2.0, sql.init.platform=mysql, -Dnacos.standalone=true, mysql"
+    })
+    void theReleaseDecidesTheStore(String version, String line, String flag, String store)
+            throws Exception {
+        release = version;
+        assertThat(DatabaseSettings.of(process("spring." + line, flag, "")).platform())
+                .isEqualTo(store);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "site, encryption.spi.EncryptionPluginService, Mirror, true",
+        "nacos-aes, encryption.spi.X, com.alibaba.nacos.Aes, true",
+        "default-auth, auth.spi.X, com.alibaba.nacos.plugin.auth.impl.X, false",
+        "nacos-datasource, datasource.mapper.Mapper, dm.X, false",
+        "jasypt, '', '', true",
+        "spring-boot, '', '', false"
+    })
+    void codeInsideTheJarIsLostUntilTheTargetHasIt(
+            String name, String service, String provider, boolean lost) throws Exception {
+        release = "2.2.3";
+        ByteArrayOutputStream library = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(library)) {
+            zip.putNextEntry(
+                    new ZipEntry(
+                            service.isEmpty()
+                                    ? "META-INF/spring.factories"
+                                    : "META-INF/services/com.alibaba.nacos.plugin." + service));
+            zip.write(("# licence\r\n" + provider + "\r\n").getBytes(UTF_8));
+        }
+        inJar.put("BOOT-INF/lib/" + name + "-1.0.jar", library.toByteArray());
+        ProcessSettings process = process("", "", "");
+        assertThat(report(process).lostPlugins()).hasSize(lost ? 1 : 0);
+        write("nacos-2.5.1/plugins/" + name + "-2.0.jar", "");
+        assertThat(report(process).lostPlugins()).isEmpty();
+        environment.put(
+                "CATAMARAN_VIA_FOLDERS", CompanionFiles.distribution(folder, "2.3.2") + "\n");
+        assertThat(report(process).lostPlugins()).as("on the way").hasSize(lost ? 1 : 0);
+    }
+
+    @Test
+    void inPlaceTheHomesPluginsAndTheUnitsOptionsStay() throws Exception {
+        release = "2.2.3";
+        String flags =
+                "-javaagent:/unit.jar -XX:+UseG1GC -Dserver.port=8848 -javaagent:/opt/script.jar";
+        ProcessSettings process =
+                process(
+                        "",
+                        flags + " -Dloader.path=member/plugins,extra",
+                        "JAVA_OPT=" + flags + " -jar a.jar");
+        write("member/bin/startup.sh", "JAVA_OPT=\"${JAVA_OPT} -javaagent:${AGENTS}/script.jar\"");
+        write("member/plugins/a.jar", "");
+        Path outside = write("extra/b.jar", "");
+        environment.put(InheritedEnvironment.FILE, folder.resolve("proc/environ").toString());
+        environment.put(InheritedEnvironment.UNIT, "nacos");
+        assertThat(report(process).settings())
+                .filteredOn(one -> one.fate() == Setting.Fate.DROPPED)
+                .map(Setting::key)
+                .containsExactly("-javaagent:/opt/script.jar", outside.toString());
+
+        environment.put(
+                ProcessSettings.VARIABLE,
+                Files.write(folder.resolve("saved.json"), process.toJson()).toString());
+        Path nacos = CompanionFiles.distribution(folder, "3.0.3");
+        SuccessorSettings.write(nacos, home(), ADDRESS, environment, true);
+        assertThat(nacos.resolve("conf/catamaran.env"))
+                .content()
+                .contains("-XX:-UseConcMarkSweepGC", "\"server.port\":\"${web.port.");
+
+        write("member/bin/startup.sh", "source /etc/profile");
+        assertThat(report(process).settings())
+                .filteredOn(Setting::needsAccept)
+                .map(Setting::key)
+                .contains("-javaagent:/unit.jar");
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
     }
 }

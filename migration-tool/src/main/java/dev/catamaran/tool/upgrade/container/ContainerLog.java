@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,6 +46,13 @@ public final class ContainerLog {
                         .map(line -> redact(line, variables))
                         .map(line -> line.substring(0, Math.min(line.length(), LINE_CHARS)))
                         .collect(Collectors.joining("\n")));
+    }
+
+    /** The same for a server that still runs, if its start has failed. */
+    public static Optional<String> ifHalfStarted(String log, Map<String, String> variables) {
+        return Optional.of(log)
+                .filter(StartupProgress::hasFailed)
+                .map(failed -> tail(failed, variables) + "\n" + StartupProgress.HALF_STARTED);
     }
 
     private static List<String> last(List<String> lines, int count) {

@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
+import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.model.Member;
@@ -13,6 +14,7 @@ import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.upgrade.file.Node;
+import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.NodeSettings;
@@ -26,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -74,6 +78,51 @@ public record ContainerSettings(
     public ContainerSettings forRelease(
             String release, Optional<String> seed, List<String> mounts) {
         return of(process, report, new ImageVariables(process, release, seed, mounts));
+    }
+
+    /** Whether the later images must be searched for plugins, which takes seconds. */
+    public static boolean havePlugins(Collection<ContainerSettings> nodes) {
+        return nodes.stream().anyMatch(node -> !node.report.lostPlugins().isEmpty());
+    }
+
+    /**
+     * These settings, given each later image's plugins. A mount keeps its own, and hides the
+     * image's.
+     */
+    public ContainerSettings withPlugins(List<List<String>> ofImages, List<String> mounts) {
+        Predicate<String> mounted =
+                plugin -> mounts.stream().anyMatch(Path.of(HOME, plugin)::startsWith);
+        List<List<String>> later =
+                ofImages.stream()
+                        .map(
+                                own ->
+                                        Stream.concat(
+                                                        own.stream().filter(mounted.negate()),
+                                                        report.lostPlugins().stream()
+                                                                .filter(Plugins::isLoaded)
+                                                                .filter(mounted))
+                                                .toList())
+                        .toList();
+        return new ContainerSettings(
+                process,
+                report.withPlugins(later, DatabaseSettings.of(process).direct()),
+                member,
+                nacos2,
+                companion,
+                trial);
+    }
+
+    /**
+     * Whether a trial that answers as ready has started its console too.
+     *
+     * @throws IOException if its log shows a failed start
+     */
+    public boolean hasStarted(String log) throws IOException {
+        if (StartupProgress.hasFailed(log)) {
+            throw new IOException(StartupProgress.HALF_STARTED);
+        }
+        return !StartupProgress.awaitsConsole(log)
+                || "server".equals(process.command().options().get("nacos.deployment.type"));
     }
 
     /** The variables of the member at an address, with those that name it and its companion. */

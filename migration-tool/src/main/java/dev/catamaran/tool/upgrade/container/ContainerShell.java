@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.schema.SchemaAddition;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs shell scripts in a container. */
 @FunctionalInterface
@@ -89,6 +91,21 @@ public interface ContainerShell {
                     .orElseThrow(() -> new IOException("it has no Nacos server in " + HOME))
                     .version()
                     .toString();
+        } finally {
+            Files.delete(jar);
+        }
+    }
+
+    /** The plugins of the container's Nacos, as paths below its home or inside its jar. */
+    default List<String> nacosPlugins() throws IOException, InterruptedException {
+        Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
+        try {
+            copy(HOME + "/" + ServerJar.PATH, jar);
+            String files =
+                    text("cd " + HOME + " && if [ -d plugins ]; then find -L plugins -type f; fi");
+            return Stream.concat(
+                            files.lines().filter(Plugins::isLoaded), Plugins.inJar(jar).stream())
+                    .toList();
         } finally {
             Files.delete(jar);
         }

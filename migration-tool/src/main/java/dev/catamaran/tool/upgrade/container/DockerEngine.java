@@ -231,4 +231,9 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
         Output log = docker("logs", "--tail=3000", container.id());
         return ContainerLog.tail(log.out() + "\n" + log.err(), container.variables());
     }
+
+    /** The end of a container's standard output, where Nacos reports on its start. */
+    String output(Container container) throws IOException, InterruptedException {
+        return docker("logs", "--tail=3000", container.id()).out();
+    }
 }

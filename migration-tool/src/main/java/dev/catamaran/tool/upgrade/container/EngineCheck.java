@@ -143,6 +143,15 @@ public abstract class EngineCheck {
             }
         }
         helpers(file);
+        if (images.isPresent() && ContainerSettings.havePlugins(settings.values())) {
+            List<List<String>> plugins = new ArrayList<>();
+            for (String image : images.get().releases().keySet()) {
+                plugins.add(engines.get(0).shellIn(image).nacosPlugins());
+            }
+            settings.replaceAll(
+                    (address, read) ->
+                            read.withPlugins(plugins, mounts.getOrDefault(address, List.of())));
+        }
         boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
         boolean hasLogin = platform.context.hasLogin();
         CheckResult judged = ContainerSettings.judge(settings, hasLogin, toNacos3, accepted);

@@ -360,11 +360,17 @@ public abstract class EnginePlatform implements ServerControl {
         }
     }
 
+    private boolean hasTrialStarted(String address) throws IOException, InterruptedException {
+        Optional<Container> trial = trial(address);
+        return trial.isPresent()
+                && saved.settings(name(address)).hasStarted(engine(address).output(trial.get()));
+    }
+
     private void exerciseTrial(String address, Member trial, TrialClient.Exercise exercise)
             throws IOException, InterruptedException {
         ServerAddress server = new ServerAddress("http://" + trial, file.contextPath());
         long deadline = context.ticker().nowMs() + file.times().start().toMillis();
-        while (!context.trial().isReady(server)) {
+        while (!context.trial().isReady(server) || !hasTrialStarted(address)) {
             if (trial(address).map(Container::hasEnded).orElse(true)) {
                 throw new IOException("it did not start");
             }
@@ -379,9 +385,16 @@ public abstract class EnginePlatform implements ServerControl {
     @Override
     public Optional<String> logIfEnded(Request request, ServerRole server)
             throws IOException, InterruptedException {
-        Optional<Container> ended = container(request.address()).filter(Container::hasEnded);
-        return ended.isPresent()
-                ? Optional.of(engine(request.address()).logTail(ended.get()))
+        Container container = container(request.address()).orElse(null);
+        if (container == null) {
+            return Optional.empty();
+        }
+        DockerEngine engine = engine(request.address());
+        if (container.hasEnded()) {
+            return Optional.of(engine.logTail(container));
+        }
+        return request.mayStartHalf()
+                ? ContainerLog.ifHalfStarted(engine.output(container), container.variables())
                 : Optional.empty();
     }
 

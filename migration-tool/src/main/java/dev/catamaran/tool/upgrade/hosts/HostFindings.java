@@ -213,6 +213,23 @@ final class HostFindings {
         return problems;
     }
 
+    /**
+     * Who can read a settings file that has gained a secret. The plus of {@code ls -l} marks an
+     * ACL.
+     */
+    static Optional<String> ofSecretFile(String address, Facts facts) {
+        return Optional.of(facts.text("permissions").split(" ", 2)[0])
+                .filter(mode -> !mode.isEmpty())
+                .map(
+                        mode ->
+                                "At %s, a secret was added to application.properties (%s). "
+                                                .formatted(address, mode)
+                                        + (mode.matches(".{7}-..\\.?")
+                                                ? "Nobody but its owner and group can read it."
+                                                : "Other users may read it: run chmod o= on it, and"
+                                                        + " check its ACL."));
+    }
+
     /** Whether the console of Nacos 3.x could not listen. */
     static Optional<Finding> ofConsole(Host host, Facts facts) {
         return facts.is("console-port-taken") && !facts.is("runs-nacos2")

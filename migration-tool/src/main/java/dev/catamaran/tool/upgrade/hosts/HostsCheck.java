@@ -165,7 +165,12 @@ record HostsCheck(
                 settings =
                         Optional.of(
                                 answer(
-                                        node.ask("settings", "--salt", salt, "--json"),
+                                        node.ask(
+                                                "settings-via",
+                                                String.join(" ", hops.keySet()),
+                                                "--salt",
+                                                salt,
+                                                "--json"),
                                         NodeSettings.class));
                 findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
                 findings.addAll(HostFindings.ofSuccessor(node.host(), facts, accepted));

@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.node.Replay;
+import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
@@ -308,7 +309,15 @@ public final class HostsPlatform implements ServerControl {
             return Optional.empty();
         }
         String name = server == ServerRole.SAME ? "restarted" : name(request, server);
-        HostAction call = at(request.address()).call(List.of("log-if-ended", name));
+        HostAction call =
+                at(request.address())
+                        .call(
+                                List.of(
+                                        "log-if-ended",
+                                        name,
+                                        request.mayStartHalf()
+                                                ? StartupProgress.HALF_STARTED
+                                                : ""));
         String[] parts =
                 call.run(context.programs(), Input.NONE, QUESTION_LIMIT)
                         .out()
@@ -359,8 +368,9 @@ public final class HostsPlatform implements ServerControl {
                         + " has left on the nodes.");
         if (hosts.inPlace()) {
             left.add(
-                    "The home stays %s. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'. Where a secret had to be added to that file, only its owner and group can read it now."
+                    "The home stays %s. Where a release was replaced, its files are in %s/before-RELEASE, and the changes to application.properties are marked with 'catamaran:'."
                             .formatted(each(Hosts.Host::home), each(Hosts.Host::dir)));
+            file.addresses().forEach(address -> secretFileNote(address).ifPresent(left::add));
             return left;
         }
         left.add(
@@ -378,6 +388,27 @@ public final class HostsPlatform implements ServerControl {
                               + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
                               + " new bin/startup.sh with the same -m.");
         return left;
+    }
+
+    private Optional<String> secretFileNote(String address) {
+        Optional<String> unknown =
+                Optional.of(
+                        "At %s, the permissions of application.properties could not be read. It may have gained a secret."
+                                .formatted(address));
+        try {
+            Output output =
+                    at(address)
+                            .call(List.of("secret-file"))
+                            .run(context.programs(), Input.NONE, QUESTION_LIMIT);
+            return output.exitCode() == 0
+                    ? HostFindings.ofSecretFile(address, Facts.parse(output.out()))
+                    : unknown;
+        } catch (IOException e) {
+            return unknown;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return unknown;
+        }
     }
 
     private String each(Function<Hosts.Host, String> value) {

@@ -95,7 +95,12 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
                         if (new Pod(api.get(Kind.POD, name)).isTerminated(container)) {
                             throw new IOException("it did not start");
                         }
-                        return client.isReady(address) ? "" : "it does not answer";
+                        if (!client.isReady(address)) {
+                            return "it does not answer";
+                        }
+                        return settings.hasStarted(api.log(name, container, false))
+                                ? ""
+                                : "its console has not started";
                     });
             return exercise.run(address);
         } catch (IOException e) {

@@ -90,7 +90,12 @@ final class KubernetesCheck {
         if (isLive && !oldPods.isEmpty()) {
             next.keepImageAndData(oldPods.get(0));
         }
+        if (ContainerSettings.havePlugins(settings.values())) {
+            next.readPlugins();
+        }
         Optional<ReleaseImages> images = next.images(oldPods);
+        List<String> mounts = workload.mountPaths();
+        settings.replaceAll((address, read) -> read.withPlugins(next.plugins(), mounts));
         if (isLive) {
             next.keepVariables(variables);
         }

@@ -392,7 +392,9 @@ public final class KubernetesPlatform implements ServerControl {
         String container = server == ServerRole.MEMBER ? PodTemplates.MEMBER : target.container();
         return server == ServerRole.COMPANION
                 ? parts().helpers().logIfCompanionEnded(settings)
-                : parts().pods().logIfEnded(pod(request), container, settings.nacos2());
+                : parts().pods()
+                        .logIfEnded(
+                                pod(request), container, settings.nacos2(), request.mayStartHalf());
     }
 
     @Override

@@ -33,6 +33,8 @@ final class NextPodsCheck {
     private final List<Finding> findings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private Workload workload;
+    private boolean readsPlugins;
+    private final Map<String, List<String>> plugins = new TreeMap<>();
     private final Map<String, String> locales = new TreeMap<>();
     private Map<String, String> imageVariables = Map.of();
 
@@ -62,6 +64,15 @@ final class NextPodsCheck {
     /** A UTF-8 locale of each Nacos image. */
     Map<String, String> locales() {
         return locales;
+    }
+
+    /** Has {@link #images} search each Nacos image for plugins. */
+    void readPlugins() {
+        readsPlugins = true;
+    }
+
+    List<List<String>> plugins() {
+        return List.copyOf(plugins.values());
     }
 
     CheckResult result() {
@@ -175,6 +186,10 @@ final class NextPodsCheck {
                                                 .text(Workload.PRINT_VARIABLES));
                         for (String image : images) {
                             locales.put(image, helpers.shell(probe, images, image).utf8Locale());
+                            if (readsPlugins) {
+                                plugins.put(
+                                        image, helpers.shell(probe, images, image).nacosPlugins());
+                            }
                         }
                         return Optional.of(helpers.releases(probe, images));
                     };

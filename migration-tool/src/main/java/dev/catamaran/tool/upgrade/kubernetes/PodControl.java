@@ -314,11 +314,14 @@ final class PodControl {
     }
 
     /** The end of the log, if the server that this run started has ended by itself. */
-    Optional<String> logIfEnded(String name, String container, Map<String, String> secrets)
+    Optional<String> logIfEnded(
+            String name, String container, Map<String, String> secrets, boolean mayStartHalf)
             throws IOException, InterruptedException {
         Pod pod = new Pod(api.get(Kind.POD, name));
         if (pod.isNacos2() && !pod.hasCrashed(container)) {
-            return Optional.empty();
+            return mayStartHalf
+                    ? ContainerLog.ifHalfStarted(api.log(name, container, false), secrets)
+                    : Optional.empty();
         }
         String text = api.log(name, container, pod.isNacos2() && !pod.isTerminated(container));
         return pod.isNacos2() || text.contains(starts.getOrDefault(name, "(start ?)"))

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.companion.InheritedEnvironment;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.ServerAddress;
@@ -15,26 +16,23 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
 /** A temporary copy of a Nacos 2.x distribution, in a folder that only its owner can read. */
 final class ScratchCopy implements AutoCloseable {
 
-    /** Prefixes of settings that name the cluster, or a port or folder of the real server. */
-    private static final List<String> REMOVED =
-            List.of(
-                    "nacos.member.list",
-                    "address.server.",
-                    "management.server.",
-                    "nacos.istio.",
-                    "nacos.server.grpc.port.",
-                    "server.tomcat.accesslog.");
+    /** Prefixes of the settings by which it would find the real cluster. */
+    private static final List<String> REMOVED = List.of("nacos.member.list", "address.server.");
 
     private final Path folder;
     private final Properties settings = new Properties();
+    private Map<String, String> inherited = Map.of();
+    private boolean ownStore;
     private boolean keepLogs;
     private boolean standalone;
     private int heapMb;
@@ -74,6 +72,9 @@ final class ScratchCopy implements AutoCloseable {
         try (Stream<Path> tree = Files.walk(nacos.resolve(name), FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : tree.filter(Files::isRegularFile).toList()) {
                 Path target = folder.resolve(nacos.relativize(file));
+                if (Files.exists(target)) {
+                    continue;
+                }
                 Files.createDirectories(target.getParent());
                 if (link) {
                     Files.createSymbolicLink(target, file.toRealPath());
@@ -90,22 +91,68 @@ final class ScratchCopy implements AutoCloseable {
         SuccessorSettings.write(folder, home, address, environment);
         Path file = folder.resolve("conf/application.properties");
         settings.putAll(NacosProperties.parse(Files.readAllBytes(file)));
-        settings.keySet().removeIf(key -> REMOVED.stream().anyMatch(key.toString()::startsWith));
-        settings.put("server.address", address.host());
-        settings.put("nacos.core.member.lookup.type", "file");
-        // with a warm-up it would wait for ever for a peer to load instances from
-        settings.put("nacos.naming.data.warmup", "false");
-        if (isNacos3()) {
-            settings.putAll(Nacos3Settings.forTrial());
-        }
         DatabaseSettings old = DatabaseSettings.read(home, environment);
         standalone = old.standalone();
         heapMb = old.process().map(process -> process.command().heapMb()).orElse(0);
 
+        ownStore = standalone && old.embedded();
+        Map<String, String> overrides = overrides(address);
+        settings.putAll(overrides);
+
+        Optional<InheritedEnvironment> inPlace = InheritedEnvironment.read(home, environment);
+        if (inPlace.isPresent()) {
+            add(home, "plugins", true);
+            // the operator's edited file has placeholders, so the values above come from a plain
+            // one
+            SuccessorSettings.write(folder, home, address, environment, true);
+            Map<String, String> moved = new HashMap<>(overrides);
+            for (String key : List.of("server.port", Nacos3Settings.PORT)) {
+                moved.put(key, port());
+            }
+            moved.put("nacos.server.ip", host());
+            moved.put("nacos.home", folder.toString());
+            moved.put("nacos.logs.path", logs().toString());
+            inherited = new TrialEnvironment(moved).isolate(inPlace.get().variables());
+        }
+        Properties written = new Properties();
+        written.putAll(NacosProperties.parse(Files.readAllBytes(file)));
+        written.keySet().removeIf(key -> REMOVED.stream().anyMatch(key.toString()::startsWith));
+        written.putAll(overrides);
         try (OutputStream out = Files.newOutputStream(file)) {
-            settings.store(out, null);
+            written.store(out, null);
         }
         Files.writeString(folder.resolve("conf/cluster.conf"), address + "\n");
+    }
+
+    /** What keeps the trial away from the running server's cluster, ports and folders. */
+    private Map<String, String> overrides(Member address) throws IOException {
+        Map<String, String> overrides = new HashMap<>();
+        overrides.put("server.address", address.host());
+        overrides.put("server.tomcat.basedir", folder.toString());
+        overrides.put("server.tomcat.accesslog.directory", logs().toString());
+        overrides.put("nacos.core.member.lookup.type", "file");
+        // with a warm-up it would wait for ever for a peer to load instances from
+        overrides.put("nacos.naming.data.warmup", "false");
+        if (isNacos3()) {
+            overrides.putAll(Nacos3Settings.forTrial(ownStore));
+        }
+        for (String key : Nacos3Settings.extraPorts(settings::getProperty)) {
+            overrides.put(key, Integer.toString(PortProbe.freeLoopbackAddress().port()));
+            if (key.contains("management")) {
+                overrides.put("management.server.address", address.host());
+            }
+        }
+        return overrides;
+    }
+
+    /** The variables that the real start gets from the old server's unit or process. */
+    Map<String, String> inherited() {
+        return inherited;
+    }
+
+    /** Whether it runs on a copy of the server's Derby. */
+    boolean hasOwnStore() {
+        return ownStore;
     }
 
     /** A single server's trial proves the conversion of its data too. */

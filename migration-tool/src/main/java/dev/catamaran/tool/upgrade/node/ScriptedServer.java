@@ -22,8 +22,9 @@ final class ScriptedServer implements AutoCloseable {
     private static final String SUPERVISOR =
             """
             set -a
+            given_options=$JAVA_OPT
             [ ! -f conf/catamaran.env ] || . conf/catamaran.env
-            JAVA_OPT="$JAVA_OPT -XX:TieredStopAtLevel=1 $*"
+            JAVA_OPT="$JAVA_OPT $given_options -XX:TieredStopAtLevel=1 $*"
             CUSTOM_NACOS_MEMORY="$CUSTOM_NACOS_MEMORY $TRIAL_HEAP"
             [ -z "$_JAVA_OPTIONS" ] || _JAVA_OPTIONS="$_JAVA_OPTIONS $TRIAL_HEAP"
             set +a -m
@@ -78,6 +79,7 @@ final class ScriptedServer implements AutoCloseable {
         builder.environment().clear();
         builder.environment().putAll(environment);
         builder.environment().keySet().retainAll(INHERITED);
+        builder.environment().putAll(copy.inherited());
         builder.environment().put("JAVA_HOME", javaHome.toAbsolutePath().toString());
         builder.environment().put("TRIAL_MODE", copy.isStandalone() ? "standalone" : "cluster");
         builder.environment().put("TRIAL_HEAP", TrialHeapFlags.flags(copy.heapMb()));

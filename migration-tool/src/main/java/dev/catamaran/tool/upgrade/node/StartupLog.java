@@ -36,9 +36,11 @@ final class StartupLog {
 
     /** Whether the start has failed; threads may keep the JVM alive after that. */
     boolean reportsFailure() throws IOException {
-        return console().stream()
-                .anyMatch(
-                        line -> line.matches(".*(Application run failed|Nacos failed to start).*"));
+        return StartupProgress.hasFailed(String.join("\n", console()));
+    }
+
+    boolean awaitsConsole() throws IOException {
+        return StartupProgress.awaitsConsole(String.join("\n", console()));
     }
 
     /** The innermost exception. The database's own error comes first: Nacos hides it later. */

@@ -105,7 +105,7 @@ public record TrialStart(
             try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
                 awaitReady(server, copy.address(), log);
                 exercise(copy.address(), login, node);
-                compared = comparison.requireIn(copy.address(), login, false);
+                compared = comparison.requireIn(copy.address(), login, copy.hasOwnStore());
             } catch (IOException e) {
                 copy.keepLogs();
                 throw new Failure(
@@ -127,7 +127,7 @@ public record TrialStart(
     private static void awaitReady(ScriptedServer server, ServerAddress address, StartupLog log)
             throws IOException, InterruptedException {
         long deadline = Ticker.SYSTEM.nowMs() + START_LIMIT.toMillis();
-        while (!isReady(address)) {
+        while (!isReady(address) || log.awaitsConsole()) {
             if (!server.isAlive() || log.reportsFailure()) {
                 throw new IOException("it did not start: " + log.rootCause());
             }

@@ -18,4 +18,12 @@ public record Request(CommandName command, String address, String from, String t
     public int leastJava() {
         return NacosReleases.is(to, NacosReleases::isNacos3) ? 17 : 8;
     }
+
+    /**
+     * Whether a release of this request has a console, whose failure leaves the process running.
+     */
+    public boolean mayStartHalf() {
+        return NacosReleases.is(from, NacosReleases::isNacos3)
+                || NacosReleases.is(to, NacosReleases::isNacos3);
+    }
 }

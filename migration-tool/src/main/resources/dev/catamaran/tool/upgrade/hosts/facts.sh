@@ -17,7 +17,7 @@ describe_process() {
 }
 
 discover() {
-    local file pid candidates=() inode folder
+    local file pid candidates=() inode folder on_path
     for file in $(grep -lsz '^-Dnacos\.home=' /proc/[0-9]*/cmdline); do
         pid=${file#/proc/}
         grep -qszE '(^|/)java$' "$file" && candidates+=("${pid%/cmdline}")
@@ -34,8 +34,10 @@ discover() {
             break
         fi
     done
+    on_path=$(readlink -f "$(command -v java)") || true
     # The last line counts. That is the shortest name, since an update removes one with a patch level.
-    for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /usr/local/j* /opt/j* /opt/java/*; do
+    for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /usr/local/j* /opt/j* /opt/java/* \
+        /usr/lib64/jvm/* /usr/local/java/* /opt/*jdk* "${on_path%/bin/java}"; do
         if [ -x "$folder/bin/java" ] && as_user test -x "$folder/bin/java"; then
             echo "${#folder} java-$(java_major "$folder")=$folder"
         fi

@@ -33,9 +33,24 @@ access_log() {
     as_user nice sh -c "$1" sh "/proc/$(pids_of nacos1 | sed -n 1p)"
 }
 
-# Prints "ended" and the end of the log if the process that was started has ended.
+# Nacos 3.x lives on when its console fails. Its banner marks where the output of this process begins.
+has_failed_start() {
+    as_user sh -c '[ -f "$0" ] && tail -n 3000 "$0"' "/proc/$1/fd/1" |
+        awk -v pid="$1" '/ Pid: / { own = $NF == pid } own && /Nacos failed to start/ { failed = 1 } END { exit !failed }'
+}
+
+# log_if_ended SERVER [MESSAGE]: prints "ended" and the end of the log if the process that was started has
+# ended. With a message for that case, a failed start counts too.
 log_if_ended() {
     local pid
     pid=$(as_user cat "$dir/$1.pid")
-    [ -z "$pid" ] || is_running "$pid" || { echo ended; server_log "$1"; }
+    [ -n "$pid" ] || return 0
+    if ! is_running "$pid"; then
+        echo ended
+        server_log "$1"
+    elif [ -n "${2:-}" ] && has_failed_start "$pid"; then
+        echo ended
+        as_user tail -n 3000 "/proc/$pid/fd/1" | sed -n '1,/Nacos failed to start/p' | excerpt
+        echo "$2"
+    fi
 }

@@ -60,16 +60,18 @@ await_earlier_action() {
 
 # RocksDB loads its library from the temporary folder, which a /tmp with noexec would prevent.
 catamaran() {
+    local environ=''
+    if is_in_place; then environ=$dir/nacos1/environ; fi
     as_user mkdir -p "$dir/tmp"
     with_umask nacos1 env JAVA_HOME="$java" HOME="$dir" CATAMARAN_SETTINGS="$dir/settings.json" \
-        CATAMARAN_JAVA_OPTS="-Djava.io.tmpdir=$dir/tmp" \
+        CATAMARAN_JAVA_OPTS="-Djava.io.tmpdir=$dir/tmp" CATAMARAN_OLD_ENVIRON="$environ" CATAMARAN_OLD_UNIT="$unit" \
         "$dir/catamaran/bin/catamaran" "$@"
 }
 
 # The driver calls this after the last script, so that a text that is cut off does nothing.
 main() {
     case $1 in
-    discover | facts | ports | log-if-ended | boot | leftovers | way-back | saved-release) ;;
+    discover | facts | ports | log-if-ended | boot | leftovers | way-back | saved-release | secret-file) ;;
     *) await_earlier_action ;;
     esac
     (

@@ -42,15 +42,24 @@ install_nacos() { unpack "$2" "$1" -z --strip-components=1; }
 
 # Saves the running server's real settings, and how to start it again.
 settings() {
-    local pid
+    local pid environ=''
+    if is_in_place; then environ=$dir/nacos1/environ; fi
     pid=$(pids_of nacos1 | head -n 1)
     if [ -n "$pid" ]; then
         save_process "$pid" nacos1
         # a member answers on every interface only if Nacos did
         sockets 0A | awk 'NR == 1 { one = $1 !~ /^0+:/ } END { print (one ? "address" : "all") }' | as_user tee "$dir/listen" >/dev/null
     fi
-    as_user env JAVA_HOME="$java" HOME="$dir" "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
+    as_user env JAVA_HOME="$java" HOME="$dir" CATAMARAN_OLD_ENVIRON="$environ" CATAMARAN_OLD_UNIT="$unit" \
+        CATAMARAN_VIA_FOLDERS="${via_folders:-}" "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
         ${pid:+--pid "$pid"} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
+}
+
+# settings_via RELEASES OPTION...: also looks for the server's plugins in the releases that a roll passes.
+settings_via() {
+    local release via_folders=''
+    for release in $1; do via_folders+=$dir/nacos-$release$'\n'; done
+    settings "${@:2}"
 }
 
 # secret_seed keep|replace: takes the seed from standard input, and prints the one that is saved.

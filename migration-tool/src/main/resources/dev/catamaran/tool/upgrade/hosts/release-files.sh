@@ -44,6 +44,12 @@ replace_file() {
     mv -f "$to.new" "$to"
 }
 
+# Prints the permissions of the settings file, if it has gained a secret.
+secret_file() {
+    as_user sh -c 'grep -q "^# catamaran: a secret was added" "$0" || exit $(($? - 1))
+        printf permissions=; ls -lL "$0"' "$home/conf/application.properties"
+}
+
 # A hard link keeps all attributes of Nacos's own script.
 park_script() {
     rm -f "$PARKED"
@@ -69,10 +75,16 @@ copy_release() {
         *) files+=("conf/${file##*/}") ;;
         esac
     done
+    for file in "$1"/plugins/{,health/,cmdb/,selector/}*.jar; do
+        [ -f "$file" ] || continue
+        file=${file#"$1"/}
+        mkdir -p "${file%/*}"
+        files+=("$file")
+    done
     if [ ! -d "$2" ]; then
         rm -rf "$2.new"
         unfinished+=("$2.new")
-        mkdir -p "$2.new"/{bin,conf,target}
+        mkdir -p "$2.new"/{bin,conf,target,plugins/{health,cmdb,selector}}
         printf '%s\n' "${files[@]}" | write_synced "$2.new/files"
         for file in "${files[@]}"; do [ ! -e "$file" ] || replace_file "$file" "$2.new/$file"; done
         # a later check would read the next server in their place

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,7 +263,7 @@ class ContainerSettingsTest {
                 .doesNotContain("db.password");
 
         container.version = "2.5.1";
-        container.options.removeIf(option -> option.contains("spring.config"));
+        container.options.removeIf(option -> option.contains("spring.config.name"));
         container.variables.putAll(settings.nacos2());
         assertThat(container.read().nacos2().get("SPRING_APPLICATION_JSON"))
                 .as("the next upgrade")
@@ -334,5 +335,60 @@ class ContainerSettingsTest {
                         Files.getPosixFilePermissions(
                                 SavedFiles.backup(folder, "a", ".tar").getParent()))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', /none, true",
+        "plugins/aes-2.0.jar, /none, false",
+        "BOOT-INF/lib/aes.jar, /none, false",
+        "'', /home/nacos/plugins, false"
+    })
+    void aPluginIsLostUnlessTheImageOrAMountHasIt(String ofImage, String mount, boolean lost)
+            throws Exception {
+        container.version = "2.2.3";
+        container.plugin = "plugins/aes-1.0.jar";
+        container.options.add("-Dloader.path=/home/nacos/plugins");
+        ContainerSettings settings =
+                container.read().withPlugins(List.of(List.of(ofImage)), List.of(mount));
+        assertThat(checks(Map.of("nacos1:8848", settings), true))
+                .isEqualTo(lost ? List.of("setting-dropped") : List.of());
+    }
+
+    @Test
+    void onlyTheMainWebServerOfNacos3GetsTheManagementPort() throws Exception {
+        container.version = "2.2.3";
+        container.options.add("-Dmanagement.server.port=18848");
+        ContainerSettings settings =
+                container.read().forRelease("3.0.3", Optional.empty(), List.of());
+        assertThat(settings.trial().get("SPRING_APPLICATION_JSON")).doesNotContain("18848");
+        container.version = "3.0.3";
+        container.options.remove("-Dmanagement.server.port=18848");
+        container.variables.putAll(settings.nacos2());
+        for (ContainerSettings one :
+                List.of(
+                        settings,
+                        container.read().forRelease("3.1.1", Optional.empty(), List.of()))) {
+            assertThat(one.nacos2().get("SPRING_APPLICATION_JSON").replace("\"", ""))
+                    .contains(
+                            "management.server.port:${web.management-port.",
+                            "port.false:18848",
+                            "port.true:-1");
+        }
+    }
+
+    @Test
+    void aStartOfNacos3EndsWithItsConsole() throws Exception {
+        ContainerSettings settings = container.read();
+        String begun = "   Pid: 1\nINFO Nacos Server API started successfully in 1 ms\n";
+        String failed = begun + "Caused by: java.net.BindException\nERROR Nacos failed to start\n";
+        assertThat(settings.hasStarted(begun)).isFalse();
+        assertThat(settings.hasStarted(begun + "INFO Nacos Console started successfully")).isTrue();
+        assertThatIOException().isThrownBy(() -> settings.hasStarted(failed));
+        assertThat(ContainerLog.ifHalfStarted(failed, Map.of()).orElseThrow())
+                .contains("BindException", StartupProgress.HALF_STARTED);
+        assertThat(ContainerLog.ifHalfStarted(failed + begun, Map.of()))
+                .as("after a restart")
+                .isEmpty();
     }
 }

@@ -41,7 +41,7 @@ public final class FakeContainer implements ContainerShell {
                             "-Xmx700m",
                             "-Dnacos.core.auth.enabled=true",
                             "-Dnacos.home=" + HOME,
-                            "-Dspring.config.additional-location=%1$s/init.d/,%1$s/conf/"
+                            "-Dspring.config.additional-location=%1$s/init.d/,file:%1$s/conf/"
                                     .formatted(HOME),
                             "-Dspring.config.name=application,custom"));
     final Map<String, String> variables =
@@ -51,6 +51,7 @@ public final class FakeContainer implements ContainerShell {
                             "MYSQL_SERVICE_PASSWORD", PASSWORD,
                             "NACOS_AUTH_TOKEN", TOKEN));
     String version = "1.4.2";
+    String plugin = "plugins/README";
 
     /** Its settings, as the node {@code nacos1:8848}. */
     public ContainerSettings read() throws IOException, InterruptedException {
@@ -84,11 +85,17 @@ public final class FakeContainer implements ContainerShell {
                 "/proc/1/environ",
                 bytes(variables.entrySet().stream().map(Object::toString).collect(joining("\0"))),
                 HOME + "/conf/application.properties",
-                bytes(PROPERTIES),
+                bytes(
+                        version.matches("(1|2\\.0)\\..*")
+                                ? PROPERTIES
+                                : PROPERTIES
+                                        + "nacos.core.auth.plugin.nacos.token.secret.key=${NACOS_AUTH_TOKEN}"),
                 HOME + "/init.d/custom.properties",
                 bytes("management.endpoints.web.exposure.include=*"),
                 HOME + "/conf/cluster.conf",
                 bytes("nacos1:8848\nnacos2:8848\nnacos3:8848\n"),
+                HOME + "/" + plugin,
+                new byte[0],
                 jar,
                 jar(version));
     }

@@ -55,7 +55,9 @@ abstract class HostsScenarios extends ScenarioContract {
 
     @Override
     protected boolean onlyReads(String call) {
-        return call.startsWith("check") || call.contains("log-if-ended");
+        return call.startsWith("check")
+                || call.contains("log-if-ended")
+                || call.contains("secret-file");
     }
 
     /** A run starts thousands of processes and takes seconds, so the rows run side by side. */

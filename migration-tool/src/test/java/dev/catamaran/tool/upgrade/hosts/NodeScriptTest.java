@@ -542,8 +542,41 @@ class NodeScriptTest {
                         + " >>nacos-2/conf/application.properties");
         inPlace("stop-earlier", INSTALL);
         assertThat(bash("stat -c %a etc/own.properties").out()).isEqualTo("640\n");
+        assertThat(secretFileNote()).contains("Nobody but");
+        prepare("chmod o+r etc/own.properties");
+        assertThat(secretFileNote()).contains("Other users may read it");
         undo();
         assertThat(bash("stat -c %a etc/own.properties").out()).isEqualTo("644\n");
+        assertThat(secretFileNote()).isEmpty();
+    }
+
+    private String secretFileNote() throws Exception {
+        CommandProcess.Output output = bash(IN_PLACE + action("secret-file"));
+        assertThat(output.exitCode()).isZero();
+        return HostFindings.ofSecretFile("a", Facts.parse(output.out())).orElse("");
+    }
+
+    @Test
+    void aFailedStartIsReportedWhileItsProcessRuns() throws Exception {
+        String script =
+                "exec 7>&1 >out; echo $$ >upgrade/nacos2.pid; printf ' Pid: %%s\\n"
+                        + "Caused by: bind\\n"
+                        + "Nacos failed to start\\n"
+                        + "' %s; "
+                        + action("log-if-ended nacos2 half")
+                        + " >&7; true";
+        assertThat(bash(script.formatted("$$")).out()).contains("ended", "Caused by: bind", "half");
+        assertThat(bash(script.formatted("0")).out()).as("of an earlier process").isEmpty();
+    }
+
+    @Test
+    void theTargetsPluginsComeAndGoWithIt() throws Exception {
+        startBareHome();
+        prepare("mkdir nacos-2/plugins; echo new >nacos-2/plugins/a.jar");
+        inPlace("stop-earlier", INSTALL);
+        assertThat(root.resolve("nacos/plugins/a.jar")).hasContent("new");
+        undo();
+        assertThat(root.resolve("nacos/plugins/a.jar")).doesNotExist();
     }
 
     @Test

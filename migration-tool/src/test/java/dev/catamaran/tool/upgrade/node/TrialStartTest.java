@@ -13,8 +13,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,6 +31,9 @@ class TrialStartTest {
     private static final Member NODE = new Member("127.0.0.2", 8848);
 
     @TempDir Path folder;
+
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("PATH", System.getenv("PATH")));
 
     @Test
     void failsAServerThatServesAnonymousReadsAndDeletesItsConfig() throws Exception {
@@ -104,8 +109,48 @@ class TrialStartTest {
         assertThat(ProcessHandle.of(pid).flatMap(process -> process.info().command())).isEmpty();
         assertThat(Files.readString(logs.resolve("cluster.conf"))).matches("127.0.0.1:\\d+\n");
         assertThat(Files.readString(logs.resolve("application.properties")))
-                .contains("lookup.type=file")
-                .doesNotContain("address.server", "management.server.port");
+                .contains("lookup.type=file", "management.server.port=")
+                .doesNotContain("address.server", "port=8849");
+    }
+
+    @Tag("full")
+    @Test
+    void inPlaceItGetsTheHomesPluginsAndTheUnitsOptions() throws Exception {
+        write("home/bin/startup.sh", "");
+        write("home/plugins/own.jar", "");
+        environment.put("CATAMARAN_OLD_UNIT", "nacos");
+        environment.put(
+                "CATAMARAN_OLD_ENVIRON",
+                write("environ", "JAVA_OPT=-XX:+UseG1GC -jar old.jar\0OWN=kept").toString());
+        fail("echo $JAVA_OPT $OWN plugins/* >logs/seen");
+        assertThat(scratch().resolve("logs/seen"))
+                .content()
+                .contains("UseG1GC", "kept plugins/own.jar")
+                .doesNotContain("old.jar");
+    }
+
+    @Test
+    void inheritedOptionsLeaveTheRunningServersPortsAndLogs() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0)) {
+            Map<String, String> variables =
+                    new TrialEnvironment(Map.of("server.port", "21000"))
+                            .isolate(
+                                    Map.of(
+                                            "SERVER_PORT",
+                                            "8848",
+                                            "JAVA_OPT_EXT",
+                                            "--server.port=8848",
+                                            "JAVA_OPT",
+                                            "-Xloggc:/var/log/gc.log -javaagent:/a.jar="
+                                                    + taken.getLocalPort()
+                                                    + ":a.yaml"));
+            assertThat(variables)
+                    .containsEntry("SERVER_PORT", "21000")
+                    .containsEntry("JAVA_OPT_EXT", "--server.port=21000");
+            assertThat(variables.get("JAVA_OPT"))
+                    .matches("-Xloggc:logs/gc.log -javaagent:/a.jar=\\d+:a.yaml")
+                    .doesNotContain("=" + taken.getLocalPort());
+        }
     }
 
     private TrialStart.Failure fail(String startScript) throws IOException {
@@ -141,8 +186,7 @@ class TrialStartTest {
                         folder.resolve("work"),
                         false);
         return catchThrowableOfType(
-                TrialStart.Failure.class,
-                () -> trial.run(Map.of("PATH", System.getenv("PATH")), () -> Credentials.NONE));
+                TrialStart.Failure.class, () -> trial.run(environment, () -> Credentials.NONE));
     }
 
     private Path scratch() {

@@ -6,4 +6,5 @@ BASE_DIR=$(cd "${0%/*}/.." && pwd)
 export BASE_DIR
 # shellcheck disable=SC2086
 _=$("$JAVA_HOME/bin/java" $JAVA_OPT -Xmx512m -Dnacos.standalone=$standalone "-Dnacos.home=$BASE_DIR" \
-    -jar "$BASE_DIR/target/nacos-server.jar" script-of-@RELEASE@ nacos.nacos 19>&1 >>"$BASE_DIR/logs/start.out" 2>&1 &)
+    -jar "$BASE_DIR/target/nacos-server.jar" "--spring.config.additional-location=file:$BASE_DIR/conf/" \
+    script-of-@RELEASE@ nacos.nacos 19>&1 >>"$BASE_DIR/logs/start.out" 2>&1 &)

@@ -1,0 +1,240 @@
+package dev.catamaran.tool.companion;
+
+import dev.catamaran.registry.settings.JavaCommand;
+import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.ServerJar;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Finds the code that was added to a Nacos server, beside its jar or inside it. Two jars count as
+ * builds of one plugin if their names differ only in the version.
+ */
+public final class Plugins {
+    /** The source of a plugin's entry among the settings. */
+    static final String SOURCE = "plugin";
+
+    /** The jars below a home that the start script of every target loads. */
+    private static final Pattern LOADED =
+            Pattern.compile("plugins/((health|cmdb|selector)/)?[^/]+\\.jar");
+
+    private static final String CLASSES = "BOOT-INF/classes";
+    private static final Pattern NACOS_MODULE =
+            Pattern.compile("BOOT-INF/lib/(nacos-|default-|logback-adapter).*");
+    private static final Pattern SPRING_MODULE =
+            Pattern.compile("BOOT-INF/lib/spring-(?!cloud|boot-admin).*");
+
+    /** Entries that Spring picks up unasked. */
+    private static final Pattern SELF_LOADING =
+            Pattern.compile(
+                    "com/alibaba/nacos/.*\\.class|META-INF/spring(\\.factories|/.*\\.imports)");
+
+    /** Database dialects are left out, since only servers on MySQL or Derby are upgraded. */
+    private static final Pattern SERVICE_FILE =
+            Pattern.compile(
+                    "(BOOT-INF/classes/)?META-INF/services/com\\.alibaba\\.nacos\\.(?!plugin\\.datasource\\.).*");
+
+    /** Matches the service providers of every release from 1.3.0 to 3.1.1. */
+    private static final Pattern STOCK_PROVIDER =
+            Pattern.compile("com\\.alibaba\\.nacos\\.(?!plugin\\.(?!auth\\.impl\\.|control\\.)).*");
+
+    /** No release has a provider for these services, in whatever package. */
+    private static final Pattern PLUGIN_SERVICE =
+            Pattern.compile(
+                    ".*\\.(api\\.cmdb|plugin\\.(encryption|environment|trace|config))\\..*");
+
+    private Plugins() {}
+
+    /** Whether a target loads the file at this path below its home. */
+    public static boolean isLoaded(String path) {
+        return LOADED.matcher(path).matches();
+    }
+
+    /** The plugins in the folders of a home that a target would load. */
+    static List<String> inFolders(Path home) throws IOException {
+        return jars(home, home.resolve("plugins"), 2).stream().filter(Plugins::isLoaded).toList();
+    }
+
+    /** The plugins that an unpacked target brings. */
+    static List<String> ofDistribution(Path folder) throws IOException {
+        return Stream.concat(
+                        inFolders(folder).stream(), inJar(folder.resolve(ServerJar.PATH)).stream())
+                .toList();
+    }
+
+    /** The plugins of a server. The home may be a copy of a container's. */
+    static List<String> ofServer(Path home, Optional<ProcessSettings> process) throws IOException {
+        if (process.isEmpty()) {
+            return ofDistribution(home);
+        }
+        JavaCommand command = process.get().command();
+        Path named =
+                Path.of(command.options().getOrDefault("nacos.home", home.toString())).normalize();
+        boolean isCopy =
+                named.isAbsolute() && !(Files.exists(named) && Files.isSameFile(named, home));
+        Set<String> found = new TreeSet<>();
+        for (String entry : searchPath(command)) {
+            Path local = relocate(entry, named, home);
+            if (!local.startsWith(home) && isCopy) {
+                // the copy cannot tell what is there
+                found.add(entry);
+            } else {
+                found.addAll(jars(home, local, 1));
+                if (Files.isDirectory(local.resolve("META-INF"))) {
+                    found.add(entry);
+                }
+            }
+        }
+        Path jar = relocate(command.jar(), named, home);
+        found.addAll(inJar(Files.isRegularFile(jar) ? jar : home.resolve(ServerJar.PATH)));
+        return List.copyOf(found);
+    }
+
+    /** Java's own extension folder is left out, since its content varies by vendor. */
+    private static List<String> searchPath(JavaCommand command) {
+        return Stream.concat(
+                        Stream.of(command.options().getOrDefault("loader.path", "").split(",")),
+                        Stream.of(command.options().getOrDefault("java.ext.dirs", "").split(":")))
+                .map(entry -> entry.strip().replaceAll("^file:|/\\*?$", ""))
+                .filter(entry -> !entry.isEmpty() && !entry.endsWith("/lib/ext"))
+                .toList();
+    }
+
+    private static Path relocate(String name, Path from, Path to) {
+        Path path = Path.of(name).normalize();
+        return to.resolve(path.startsWith(from) ? from.relativize(path) : path);
+    }
+
+    private static List<String> jars(Path home, Path start, int depth) throws IOException {
+        if (Files.notExists(start)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(start, depth, FileVisitOption.FOLLOW_LINKS)) {
+            return files.map(
+                            file ->
+                                    (file.startsWith(home) ? home.relativize(file) : file)
+                                            .toString())
+                    .filter(name -> name.endsWith(".jar"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /**
+     * The entries of a server's jar that extend Nacos. Changes to Nacos's own classes do not show.
+     */
+    public static List<String> inJar(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            return List.of();
+        }
+        List<String> found = new ArrayList<>();
+        // ZipFile reads only a library's index, where a stream would inflate all of it
+        Path library = Files.createTempFile("catamaran-library", ".jar");
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+            if (addsProvider(jar)
+                    || has(jar, Pattern.compile(CLASSES + "/(?!com/alibaba/nacos/).*\\.class"))) {
+                found.add(CLASSES);
+            }
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                if (entry.getName().matches("BOOT-INF/lib/.*\\.jar")) {
+                    try (OutputStream out = Files.newOutputStream(library)) {
+                        jar.getInputStream(entry).transferTo(out);
+                    }
+                    if (isPlugin(entry.getName(), library)) {
+                        found.add(entry.getName());
+                    }
+                }
+            }
+            return found;
+        } catch (ZipException e) {
+            throw new IOException(
+                    "%s cannot be searched for plugins: %s".formatted(file, e.getMessage()), e);
+        } finally {
+            Files.delete(library);
+        }
+    }
+
+    private static boolean isPlugin(String name, Path file) throws IOException {
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+            boolean hasStockName =
+                    NACOS_MODULE.matcher(name).matches() || SPRING_MODULE.matcher(name).matches();
+            return addsProvider(jar) || (!hasStockName && has(jar, SELF_LOADING));
+        }
+    }
+
+    private static boolean has(ZipFile jar, Pattern name) {
+        return jar.stream().map(ZipEntry::getName).anyMatch(name.asMatchPredicate());
+    }
+
+    private static boolean addsProvider(ZipFile jar) throws IOException {
+        for (ZipEntry entry : Collections.list(jar.entries())) {
+            if (SERVICE_FILE.matcher(entry.getName()).matches()
+                    && SavedText.decode(jar.getInputStream(entry).readAllBytes())
+                            .lines()
+                            .map(line -> line.replaceFirst("#.*", "").strip())
+                            .filter(provider -> !provider.isEmpty())
+                            .anyMatch(
+                                    provider ->
+                                            PLUGIN_SERVICE.matcher(entry.getName()).matches()
+                                                    || !STOCK_PROVIDER
+                                                            .matcher(provider)
+                                                            .matches())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * What becomes of a plugin.
+     *
+     * @param later the plugins of each later release; empty if those are unknown
+     * @param direct whether no member comes in between
+     */
+    static Setting fate(String plugin, Collection<List<String>> later, boolean direct) {
+        String name = artifact(plugin);
+        if (name.contains("mysql-connector")) {
+            return Setting.unnecessary(plugin, SOURCE, "Nacos 2.x has its own MySQL driver");
+        }
+        if (later.isEmpty()
+                || !later.stream()
+                        .allMatch(
+                                own ->
+                                        own.stream()
+                                                .map(Plugins::artifact)
+                                                .anyMatch(name::equals))) {
+            boolean isSeparate = plugin.endsWith(".jar");
+            return Setting.lost(
+                    plugin,
+                    SOURCE,
+                    "the server loads this code, and a later release lacks it. "
+                            + (isSeparate
+                                    ? "Put its build for that release, named %s.jar or %<s-VERSION.jar, into the folder plugins of each archive or image of the upgrade"
+                                            .formatted(name)
+                                    : "Build each archive or image of the upgrade with it"));
+        }
+        return direct
+                ? Setting.carried(plugin, SOURCE, "the target loads it too")
+                : Setting.lost(plugin, SOURCE, "the target loads it, but members do not");
+    }
+
+    private static String artifact(String path) {
+        return path.replaceFirst(".*/", "").replaceFirst("(-\\d.*)?\\.jar$", "");
+    }
+}
