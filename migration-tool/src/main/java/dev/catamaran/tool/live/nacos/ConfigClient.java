@@ -152,6 +152,28 @@ public final class ConfigClient {
                         isV3 ? null : details));
     }
 
+    /**
+     * Whether the server decrypts any of its first encrypted configs. It shows the MD5 of the
+     * stored text beside the content, so the two differ only if a plugin has decrypted that.
+     */
+    public boolean decryptsConfigs() throws IOException {
+        JsonNode page = server.probe(search("blur", "*", "cipher-*").page(1, 20)).jsonIfOk();
+        for (JsonNode row : page.findPath("pageItems")) {
+            ConfigKey key =
+                    new ConfigKey(
+                            text(row, isV3 ? "namespaceId" : "tenant"),
+                            text(row, isV3 ? "groupName" : "group"),
+                            text(row, "dataId"));
+            JsonNode json = server.probe(detail(key)).jsonIfOk();
+            JsonNode config = isV3 ? json.path("data") : json;
+            if (!text(config, "encryptedDataKey").isEmpty()
+                    && !text(config, "md5").equals(Release.md5Of(text(config, "content")))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private ServerCall detail(ConfigKey key) {
         return isV3 ? call("GET", "", key) : call("GET", "", key).with("show", "all");
     }
@@ -285,11 +307,15 @@ public final class ConfigClient {
 
     /** A search in a namespace, which may hold {@code *} if {@code search} is {@code blur}. */
     ServerCall search(String search, String namespaceId) {
+        return search(search, namespaceId, "");
+    }
+
+    private ServerCall search(String search, String namespaceId, String dataId) {
         return ServerCall.of("GET", isV3 ? V3 + "/list" : V1)
                 .with("search", search)
                 .with(isV3 ? "namespaceId" : "tenant", namespaceId)
                 .with(isV3 ? "groupName" : "group", "")
-                .with("dataId", "");
+                .with("dataId", dataId);
     }
 
     private ServerCall betaCall(String method, ConfigKey key) {

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
@@ -69,6 +70,11 @@ record FingerprintReader(
                     publishAndRead(new Canary(Canary.Kind.CONFIG, 1, false).name()));
             probes.put("chinese-data-id", publishAndRead("指纹"));
             server.once(config("指纹").removal());
+            probes.put(
+                    "config-decryption",
+                    new ConfigClient(server, kind).decryptsConfigs()
+                            ? Fingerprint.WORKS
+                            : "no cipher- config is decrypted");
         }
         return new Fingerprint(probes);
     }

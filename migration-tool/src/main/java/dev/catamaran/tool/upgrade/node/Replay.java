@@ -40,7 +40,7 @@ public final class Replay {
 
     private static final int STORED_CONFIGS = 20;
     private static final int DIFFERENCES_NAMED = 20;
-    private static final long RECORDING_LIMIT_MS = 5_000;
+    private static final long RECORDING_LIMIT_MS = 20_000;
 
     /** A server that has just started, or has just taken a config, needs a moment to serve it. */
     private static final long SETTLE_MS = 10_000;
