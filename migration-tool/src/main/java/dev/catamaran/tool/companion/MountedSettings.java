@@ -62,7 +62,10 @@ final class MountedSettings {
                                         (one, next) -> one + "," + next));
     }
 
-    /** Removes those settings, and returns the references that must stand in for renamed keys. */
+    /**
+     * Removes from the target's settings each value that a mounted file already supplies. Where the
+     * file has the key's earlier name, the result maps the new name to a placeholder for it.
+     */
     Map<String, String> removeFrom(Map<String, String> settings, boolean nacos3) {
         Map<String, String> references = new TreeMap<>();
         // Spring takes a list from one source alone

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  */
 record ContentGate(Observer observer, RunningJob job, Step step, boolean accepted) {
     /** With this many differences proved, asking for more histories only burdens the server. */
-    private static final int ENOUGH = 100;
+    private static final int MAX_DIFFERENCES = 100;
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
@@ -34,6 +34,7 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
         return observer.cluster().content();
     }
 
+    /** Whether the step involves Nacos 3.x, which merges the namespaces "" and "public". */
     private boolean mergesPublic() {
         return !step.to().isEmpty() && NacosReleases.isNacos3(NacosReleases.version(step.to()));
     }
@@ -241,7 +242,7 @@ record ContentGate(Observer observer, RunningJob job, Step step, boolean accepte
                 continue;
             }
             if (key.config().isEmpty()
-                    || (differences.size() < ENOUGH
+                    || (differences.size() < MAX_DIFFERENCES
                             && !wasPublished(key, missing, before, node, returned))) {
                 differences.add(key + (missing ? " is missing" : " has another MD5"));
             }

@@ -21,7 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds out before any pod is deleted whether the next ones can start: their images, their claim,
- * policies and quotas.
+ * policies and quotas. Where the next pods need a change, such as a pinned image, this class makes
+ * it in its own copy of the workload. {@link #templates} returns the result.
  */
 final class NextPodsCheck {
     private final ApiClient api;
@@ -56,7 +57,9 @@ final class NextPodsCheck {
         this.quotas = api.list(Kind.QUOTA);
     }
 
-    /** With the edits so far. */
+    /**
+     * Returns the pod templates of the workload, with the changes that this check has made so far.
+     */
     PodTemplates templates() {
         return new PodTemplates(workload, target, context.file().addresses());
     }
@@ -79,7 +82,10 @@ final class NextPodsCheck {
         return new CheckResult(findings, notes);
     }
 
-    /** Edits the operator's workload so that the pod can be deleted without a loss. */
+    /**
+     * Changes the copy of the workload so that a new pod gets the same image, raft identity and
+     * data.
+     */
     void keepImageAndData(Pod running) throws IOException, InterruptedException {
         if (workload.isSingleServer()) {
             workload =

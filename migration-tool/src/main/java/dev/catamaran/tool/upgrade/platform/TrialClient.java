@@ -59,8 +59,11 @@ public class TrialClient {
     }
 
     /**
-     * Reads the running server, which must precede the trial's start. On Derby a container's trial
-     * has an empty store of its own, and so neither users nor content.
+     * Reads the running server, and returns a test that logs in at the trial, publishes a config
+     * there and compares both servers. Call this before the trial starts.
+     *
+     * <p>On Derby a container's trial has an empty store of its own, and so neither users nor
+     * content.
      */
     public Exercise begin(Member node, String contextPath, SettingsReport settings)
             throws IOException {
