@@ -296,7 +296,8 @@ abstract class ClusterRun {
                         .text();
         softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
-        if (row.has("kill") || row.has("paused-job")) {
+        if (row.has("kill")
+                || (row.pausedBy().isPresent() && !row.direction().equals("rollback"))) {
             softly.assertThat(output).contains("resuming job");
         }
         assertRelease(release);

@@ -60,7 +60,7 @@ abstract class ContainerSetup extends ClusterRun {
         }
         Supplies.assume(
                 CATAMARAN_IMAGE.startsWith(BUILT)
-                        || !(row.has("paused-job") || (undo && row.isStaged())),
+                        || !(row.pausedBy().isPresent() || (undo && row.isStaged())),
                 row + " builds its own images of Catamaran");
         variables.put("NODE_" + givenBy.toUpperCase(Locale.ROOT), property(givenBy, ""));
         variables.put("RELEASES", String.join(" ", row.releases()));

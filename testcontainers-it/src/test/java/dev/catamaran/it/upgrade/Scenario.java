@@ -2,6 +2,7 @@ package dev.catamaran.it.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.UpgradePlatform;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|default-settle|check|hooks|kill|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.3.0|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|restart|(logins|start|storage|timezone|filter|earlier|nginx)=.+";
 
@@ -127,6 +128,14 @@ public record Scenario(
 
     boolean hasNginx() {
         return value("nginx").isPresent();
+    }
+
+    /** The released build that begins the job, if this build does not. */
+    Optional<ReleasedBuild> pausedBy() {
+        if (has("paused-by-0.3.0")) {
+            return Optional.of(ReleasedBuild.FOURTH);
+        }
+        return has("paused-job") ? Optional.of(ReleasedBuild.THIRD) : Optional.empty();
     }
 
     boolean hasLogins() {

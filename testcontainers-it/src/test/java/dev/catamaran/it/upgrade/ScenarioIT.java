@@ -3,7 +3,6 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.DriverCli.FILE;
 import static java.nio.file.StandardOpenOption.APPEND;
 
-import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import java.io.IOException;
@@ -42,7 +41,8 @@ class ScenarioIT {
                     case KUBERNETES -> new KubernetesSetup(row);
                     case OWN_COMMANDS -> new CommandsSetup(row);
                 };
-        Path checkout = row.has("paused-job") ? ReleasedBuild.THIRD.checkout() : Supplies.root();
+        Path checkout =
+                row.pausedBy().isPresent() ? row.pausedBy().get().checkout() : Supplies.root();
         run.play(
                 () -> {
                     prepare(run, row, checkout);
@@ -58,7 +58,7 @@ class ScenarioIT {
     }
 
     private static void prepare(ClusterRun run, Scenario row, Path checkout) throws IOException {
-        if (row.has("paused-job")) {
+        if (row.pausedBy().isPresent()) {
             run.use(checkout);
         }
         run.init(row.to());
@@ -84,7 +84,7 @@ class ScenarioIT {
     }
 
     private static void upgradeCluster(ClusterRun run, Scenario row) throws IOException {
-        if (row.has("paused-job")) {
+        if (row.pausedBy().isPresent()) {
             run.pauseReleasedJob("catamaran-1");
         }
         if (row.direction().equals("undo")) {
@@ -108,7 +108,10 @@ class ScenarioIT {
     private static void rollBack(ClusterRun run, String step, Judge.Period period)
             throws IOException {
         long from = System.currentTimeMillis();
-        run.driver.expect(0, "upgrade", FILE, "--until", step);
+        // a released driver's job is rolled back exactly as that driver left it
+        if (run.row.pausedBy().isEmpty() || !step.equals("catamaran-1")) {
+            run.driver.expect(0, "upgrade", FILE, "--until", step);
+        }
         run.audit();
         run.driver.expect(0, "upgrade", "rollback", FILE);
         run.assertRelease(run.row.from());

@@ -38,6 +38,9 @@ class ScenarioTest {
                         .matcher(Files.readString(Supplies.root().resolve("release/check")));
         assertThat(list.find()).isTrue();
         assertThat(Scenario.select(list.group(1).strip().replaceAll("\\s+", ",")))
+                .anyMatch(row -> row.line().contains(",hosts-in-place,staged,rollback,"))
+                .anyMatch(row -> row.setup().equals("kubernetes") && !row.isSingle())
+                .anyMatch(row -> row.last().startsWith("3.1.") && !row.isSingle())
                 .extracting(Scenario::way)
                 .contains("staged", "rolling", "single");
     }

@@ -62,7 +62,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
                 .assertThat(kept)
                 .contains("beta-value", Logins.APPLICATION)
                 .doesNotStartWith("0");
-        if (row.has("paused-job")) {
+        if (row.pausedBy().isPresent()) {
             // that release takes "prove" for the subcommand of this name
             run.pauseReleasedJob("backup");
         }
