@@ -39,6 +39,7 @@ final class ClientFence {
     private final Set<String> unusable = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Access> restricted = new ConcurrentHashMap<>();
+    private final Set<String> fenced = ConcurrentHashMap.newKeySet();
     private @Nullable Runnable stopRenewing;
 
     ClientFence(Observer observer, TrafficControl traffic) {
@@ -72,11 +73,20 @@ final class ClientFence {
     private synchronized boolean apply(String node, Access access) throws InterruptedException {
         restricted.put(node, access);
         try {
-            return traffic.restrict(node, access);
+            if (traffic.restrict(node, access)) {
+                fenced.add(node);
+                return true;
+            }
         } catch (IOException e) {
             warn(node, String.valueOf(e.getMessage()));
-            return false;
         }
+        fenced.remove(node);
+        return false;
+    }
+
+    /** The nodes whose restriction is in force. */
+    Set<String> fencedNodes() {
+        return Set.copyOf(fenced);
     }
 
     private void warn(String node, String why) {
@@ -164,6 +174,7 @@ final class ClientFence {
     void open(String node) throws StepFailedException, InterruptedException {
         boolean wasRestricted;
         synchronized (this) {
+            fenced.remove(node);
             wasRestricted = restricted.remove(node) != null;
         }
         if (restricted.isEmpty() && stopRenewing != null) {

@@ -53,6 +53,7 @@ final class RestartSequence {
         this.watcher = watcher;
         this.traffic = traffic;
         this.fence = new ClientFence(observer, traffic);
+        watcher.discount(fence::fencedNodes);
         this.drain =
                 new ConnectionDrain(
                         observer,
@@ -97,7 +98,7 @@ final class RestartSequence {
     /** Gives a started single server those instances, and admits its clients. */
     void reopenSingle(String node) throws StepFailedException, InterruptedException {
         if (!snapshot.instances().isEmpty() && fence.renew()) {
-            watcher.forgetAbsences(snapshot.restore(observer, node));
+            snapshot.restore(observer, node);
         }
         snapshot = EphemeralSnapshot.NONE;
         if (observer.file().packetFilter()) {

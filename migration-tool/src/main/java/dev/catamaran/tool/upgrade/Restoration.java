@@ -65,8 +65,7 @@ record Restoration(
         awaitRaft();
         gate.canaries().check();
         if (fenced) {
-            watcher.forgetAbsences(
-                    new EphemeralSnapshot(ephemeral).restore(observer, nodes.get(0)));
+            new EphemeralSnapshot(ephemeral).restore(observer, nodes.get(0));
         }
         for (String node : nodes) {
             fence.open(node);

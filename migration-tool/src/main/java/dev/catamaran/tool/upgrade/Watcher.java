@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.watch.Absences;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Expectation;
+import dev.catamaran.tool.upgrade.watch.Impact;
 import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Symptom;
@@ -14,11 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -59,12 +62,12 @@ final class Watcher implements Observer.Alarm {
 
     private volatile String ended = "";
 
-    /** Instances that were restored after the current reading began, which may still lack them. */
-    private volatile Set<String> restoredDuringReading = Set.of();
+    private volatile Supplier<Set<String>> fenced = Set::of;
 
     // guarded by this
     private Verdict verdict = Verdict.HEALTHY;
     private Absences absences = Absences.NONE;
+    private Absences absencesAtAnyNode = Absences.NONE;
     private final Map<String, Long> returnedInStep = new TreeMap<>();
     private List<String> harm = List.of();
     private boolean undoWouldHelp;
@@ -136,11 +139,9 @@ final class Watcher implements Observer.Alarm {
         started = new Started(start, address);
     }
 
-    /** For instances that were missing only while no client could reach any server. */
-    synchronized void forgetAbsences(Set<String> instances) {
-        restoredDuringReading = instances;
-        absences = absences.without(instances);
-        returnedInStep.keySet().removeAll(instances);
+    /** Names the nodes that refuse clients, whose answers no consumer sees. */
+    void discount(Supplier<Set<String>> fencedNodes) {
+        fenced = fencedNodes;
     }
 
     void unfollow() {
@@ -166,6 +167,11 @@ final class Watcher implements Observer.Alarm {
             synchronized (this) {
                 recordDisturbances(List.copyOf(verdict.episodes().values()));
                 recordReturns();
+                // instances that a node still lacks have not been counted by their return
+                Map<String, Long> missing = new HashMap<>(absencesAtAnyNode.sinceMs());
+                missing.keySet().retainAll(harm.isEmpty() ? Set.of() : verdict.suspects());
+                missing.replaceAll((instance, sinceMs) -> lastReadingMs - sinceMs);
+                recordImpact(0, missing);
                 verdict = Verdict.HEALTHY;
             }
         }
@@ -229,8 +235,10 @@ final class Watcher implements Observer.Alarm {
             }
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
-            restoredDuringReading = Set.of();
+            Set<String> unreachable = new HashSet<>(fenced.get());
             Reading reading = observer.cluster().observe(observer.file().addresses(), canaries());
+            unreachable.addAll(fenced.get());
+            countImpact(reading, reading.without(unreachable), during);
             judge(liveness(take(reading, during), reading, during));
             if (reloadsConfigs) {
                 // the server that is being replaced has clients until it stops
@@ -281,10 +289,7 @@ final class Watcher implements Observer.Alarm {
         Verdict earlier = verdict;
         verdict = earlier.after(reading, now, during);
         recordDisturbances(verdict.endedSince(earlier));
-        absences = absences.after(reading, now);
-        absences.returned()
-                .forEach((instance, awayMs) -> returnedInStep.merge(instance, awayMs, Math::max));
-        absences = absences.without(restoredDuringReading);
+
         for (Verdict.Episode episode : verdict.episodes().values()) {
             if (episode.symptom().kind() == Symptom.Kind.FAILED_WRITE) {
                 noteGap(episode.symptom().subject(), episode.length());
@@ -307,6 +312,33 @@ final class Watcher implements Observer.Alarm {
             append(sample);
         }
         return verdict.suspects();
+    }
+
+    private synchronized void countImpact(Reading reading, Reading reachable, Expectation during) {
+        long now = observer.ticker().nowMs();
+        if (reachable.isServed() && !during.outage()) {
+            absences = absences.after(reading, now);
+            absences.returned()
+                    .forEach(
+                            (instance, awayMs) ->
+                                    returnedInStep.merge(instance, awayMs, Math::max));
+        }
+        absencesAtAnyNode = absencesAtAnyNode.atAnyNodeAfter(reachable, now);
+        recordImpact(reachable.failedProbes(during), new HashMap<>(absencesAtAnyNode.returned()));
+    }
+
+    private void recordImpact(int failedProbes, Map<String, Long> missedMs) {
+        missedMs.keySet().removeIf(Watcher::isCanary);
+        if (failedProbes > 0 || !missedMs.isEmpty()) {
+            append(
+                    new Event(
+                            observer.ticker().nowMs(),
+                            Event.Kind.IMPACT,
+                            "",
+                            0,
+                            0,
+                            new Impact(failedProbes, missedMs)));
+        }
     }
 
     private synchronized void judge(Map<String, Liveness> suspects) {

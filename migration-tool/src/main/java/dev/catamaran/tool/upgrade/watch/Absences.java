@@ -48,11 +48,4 @@ public record Absences(Set<String> live, Map<String, Long> sinceMs, Map<String, 
         away.keySet().removeAll(now);
         return new Absences(now, away, back);
     }
-
-    /** Forgets that these instances were away. */
-    public Absences without(Set<String> instances) {
-        Map<String, Long> away = new HashMap<>(sinceMs);
-        away.keySet().removeAll(instances);
-        return new Absences(live, away, Map.of());
-    }
 }
