@@ -96,12 +96,14 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                 && cluster.running(Software.NACOS_3).isEmpty()) {
             namespaces().ifPresent(findings::add);
             notes.add(
-                    "The console moves to its own port, 8080 unless nacos.console.port is set."
-                            + " Allow that in your firewall.");
+                    CheckResult.CALLERS
+                            + "The console moves to its own port, 8080 unless nacos.console.port is"
+                            + " set. Allow that in your firewall.");
             notes.add(
-                    "Nacos 3.x copies the configs of the default namespace to the ID public. Their"
-                        + " earlier history and their tags stay in the database, but its console"
-                        + " does not show them.");
+                    CheckResult.CALLERS
+                            + "Nacos 3.x copies the configs of the default namespace to the ID"
+                            + " public. Their earlier history and their tags stay in the database,"
+                            + " but its console does not show them.");
         }
         if (NacosReleases.validatesHealthChecks(NacosReleases.version(target))) {
             Set<String> probed =
@@ -111,8 +113,9 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                             .collect(Collectors.toSet());
             if (!probed.isEmpty()) {
                 notes.add(
-                        "Nacos %s skips HTTP health checks whose target it does not allow, and the health then never changes. Read its release notes for %s."
-                                .formatted(target, Baseline.some(probed)));
+                        CheckResult.CALLERS
+                                + "Nacos %s skips HTTP health checks whose target it does not allow, and the health then never changes. Read its release notes for %s."
+                                        .formatted(target, Baseline.some(probed)));
             }
         }
         return new CheckResult(findings, notes);

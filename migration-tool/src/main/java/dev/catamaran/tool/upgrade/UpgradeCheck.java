@@ -106,7 +106,12 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                             .and(CheckResult.ofNotes(defaultPasswordNote()));
         }
         if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
-            result = result.and(CheckResult.ofNotes(platform.inspector().traffic().describe()));
+            result =
+                    result.and(
+                            CheckResult.ofNotes(
+                                    platform.inspector().traffic().describe().stream()
+                                            .map(CheckResult.CALLERS::concat)
+                                            .toList()));
         }
         if (healthy) {
             result = result.and(clients());
