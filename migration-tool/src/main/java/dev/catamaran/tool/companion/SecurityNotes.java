@@ -15,6 +15,17 @@ public final class SecurityNotes {
     /** Begins each such note. */
     public static final String PREFIX = "Security: ";
 
+    /** The key by which the operator accepts that a restart invalidates all tokens. */
+    public static final String SECRET_CHANGED = "token-secret";
+
+    /** Nacos knows one secret at a time, and Java clients before 2.5.1 keep a refused token. */
+    public static final String ROTATION =
+            "A new token secret or server identity applies as soon as application.properties is"
+                + " saved. With logins on, a new secret gets applications 403 for up to 4.5 hours,"
+                + " and the instances of HTTP clients expire. So turn logins off, change both on"
+                + " all servers at once, wait one token lifetime, and turn logins on: see"
+                + " docs/runbooks/change-secrets.md.";
+
     /**
      * The secrets in Nacos's archives, images and manual, as they are written and Base64-encoded.
      */
@@ -53,8 +64,8 @@ public final class SecurityNotes {
         }
         if (PUBLISHED_SECRETS.stream().anyMatch(next.value(CompanionSettings.SECRET)::startsWith)) {
             open.add(
-                    "the token secret is a published one, with which anyone can sign an admin's token. After the upgrade, set %s on all servers to one output of 'openssl rand -base64 48'. Applications must then log in again."
-                            .formatted(CompanionSettings.SECRET));
+                    "the token secret is a published one, with which anyone can sign an admin's token. After the upgrade, set %s on all servers to one output of 'openssl rand -base64 48'. %s"
+                            .formatted(CompanionSettings.SECRET, ROTATION));
             if (next.value(CompanionSettings.IDENTITY_KEY).equals(DerivedIdentity.KEY)) {
                 open.add(
                         "the server identity is derived from the published token secret. Set %s to a random text too."
@@ -66,7 +77,7 @@ public final class SecurityNotes {
                         + "="
                         + next.value(CompanionSettings.IDENTITY_VALUE))) {
             open.add(
-                    "the server identity is a published one, and a call with that header needs no login. After the upgrade, set %s on all servers to one random text."
+                    "the server identity is a published one, and a call with that header needs no login. After the upgrade, set %s on all servers to one random text, at the same moment: see docs/runbooks/change-secrets.md."
                             .formatted(CompanionSettings.IDENTITY_VALUE));
         }
         if (Boolean.parseBoolean(next.value(CompanionSettings.TRUST_AGENT))) {

@@ -171,6 +171,7 @@ public record Admission(
                 .traffic()
                 .describe()
                 .forEach(note -> observer.log().accept("  note: " + note));
+        observer.log().accept("  note: " + SecurityNotes.ROTATION);
         String release =
                 observer.awaitState("a healthy cluster", now -> now.unready(allowed))
                         .nodes()

@@ -226,6 +226,17 @@ final class ConnectionDrain {
         }
     }
 
+    /**
+     * Renews stale replicas and cancels the scheduled deletions of edits, while pushes are held.
+     */
+    void cancelPendingExpiry() throws IOException, StepFailedException, InterruptedException {
+        List<String> servers = nacosServers();
+        guardEdits(servers);
+        heldSinceMs = observer.ticker().nowMs();
+        hold.begin(servers);
+        finish();
+    }
+
     private void awaitClients(List<String> servers)
             throws StepFailedException, InterruptedException {
         observer.pause(REGISTRATION);

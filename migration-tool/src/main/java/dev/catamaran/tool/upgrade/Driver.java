@@ -8,10 +8,14 @@ import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Agreement;
+import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,6 +70,7 @@ public final class Driver {
      * @param confirmsFinalize asked with the dry run of FINALIZED
      * @param accepted the settings and probes whose change the operator accepts
      * @param confirms asked before any other step that {@link Step#needsConsent needs consent}
+     * @param restoreEdits whether the edits that an earlier run has named as lost are set again
      */
     public record Options(
             Optional<String> until,
@@ -75,7 +80,29 @@ public final class Driver {
             String operator,
             String host,
             Set<String> accepted,
-            Predicate<Step> confirms) {}
+            Predicate<Step> confirms,
+            boolean restoreEdits) {
+        public Options(
+                Optional<String> until,
+                boolean acceptMissing,
+                boolean takeOver,
+                Predicate<OrderResult> confirmsFinalize,
+                String operator,
+                String host,
+                Set<String> accepted,
+                Predicate<Step> confirms) {
+            this(
+                    until,
+                    acceptMissing,
+                    takeOver,
+                    confirmsFinalize,
+                    operator,
+                    host,
+                    accepted,
+                    confirms,
+                    false);
+        }
+    }
 
     private final Observer observer;
     private final UpgradeFile file;
@@ -86,6 +113,7 @@ public final class Driver {
     private final Watcher watcher;
     private final PhaseChange phases;
     private final RestartSequence sequence;
+    private final TemporarySettings settings;
     private AllowedMissing allowedMissing;
 
     public Driver(
@@ -101,7 +129,10 @@ public final class Driver {
         this.job = new RunningJob(observer, platform, store, progress);
         this.canaries = new Canaries(observer, store.id(), options.host());
         this.gate = new Gate(observer, job, canaries, options.accepted());
-        this.sequence = new RestartSequence(gate, watcher, platform.inspector().traffic());
+        this.settings =
+                new TemporarySettings(platform.inspector().settingsControl(), job, observer.log());
+        this.sequence =
+                new RestartSequence(gate, watcher, platform.inspector().traffic(), settings);
         this.phases =
                 new PhaseChange(
                         observer,
@@ -135,14 +166,22 @@ public final class Driver {
                 canaries.takeOver();
             }
             sequence.drain().finish();
+            settings.restore(TemporarySetting.FAILURE_THRESHOLD);
             Optional<String> undoing = job.mark(Undo.CAUSE);
             if (undoing.isPresent()) {
                 watcher.watch(false, true);
                 return undo(undoing.get());
             }
+            if (options.restoreEdits()) {
+                gate.restoreReportedEdits();
+            }
             Outcome outcome = takeSteps();
             watcher.close();
             new ExpiryPause(observer, job).end();
+            sequence.restoreSettings();
+            if (outcome == Outcome.UPGRADED) {
+                settings.removeWarmup(file.addresses());
+            }
             canaries.remove();
             if (job.progress().current().isEmpty()) {
                 canaries.unlock();
@@ -186,6 +225,7 @@ public final class Driver {
             // the step will begin anew, with another baseline
             job.update(progress -> progress.withFailure(failure).withMarks(Map::clear));
             watcher.close();
+            sequence.restoreSettings();
             canaries.remove();
             return new Result(Outcome.UNDONE, cause + "\n" + undone.text(), job.progress());
         } catch (StepFailedException | IOException e) {
@@ -231,6 +271,9 @@ public final class Driver {
             }
             job.markTime(BEGAN);
             restartEndedCompanion(step);
+            if (step.kind() != Step.Kind.PREFLIGHT) {
+                protectEdits();
+            }
             if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
                 job.clearMark(BEGAN);
                 return Outcome.UNCONFIRMED;
@@ -362,6 +405,9 @@ public final class Driver {
                 return "the members are in LEGACY";
             }
         }
+        if (step.onlyPrepares() && watcher.sawLostEdits()) {
+            gate.trackEdits();
+        }
         return step.onlyPrepares() ? gate.passLight(step) : gate.pass(step, allowedMissing);
     }
 
@@ -384,6 +430,17 @@ public final class Driver {
         begin(step);
         canaries.lock();
         gate.takeFingerprint();
+        gate.trackEdits();
+        protectEdits();
+    }
+
+    private void protectEdits() throws IOException, InterruptedException {
+        if (file.way() == Way.ROLLING) {
+            settings.raiseExpiryTimes(observer.state(), job.progress().target());
+        }
+        // the driver itself sets the edits again after a stop of all servers
+        boolean mayStopAll = file.way() == Way.SINGLE || job.progress().rollback();
+        watcher.watchEdits(mayStopAll ? Edits.NONE : job.store().baseline().edits());
     }
 
     private void startCompanion() throws IOException, StepFailedException, InterruptedException {
@@ -514,6 +571,14 @@ public final class Driver {
             pause.end();
         } catch (StepFailedException | IOException | InterruptedException e) {
             message += "\n" + e.getMessage();
+        }
+        try {
+            // an interrupted run has no time to lower the expiry times safely, so the next one does
+            if (!interrupted) {
+                sequence.restoreSettings();
+            }
+        } catch (InterruptedException e) {
+            interrupted = true;
         }
         try {
             if (step.isPresent()) {

@@ -118,7 +118,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
     }
 
     private List<String> paused() {
-        return job.progress().paused().stream()
+        return job.progress().pausedSwitches().stream()
                 .filter(entry -> !entry.startsWith(PushHold.PREFIX))
                 .toList();
     }
@@ -175,7 +175,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
     }
 
     private List<String> resumeCluster() throws IOException {
-        if (paused().size() < job.progress().paused().size()) {
+        if (paused().size() < job.progress().pausedSwitches().size()) {
             // a server stores all the switches in its memory
             return List.of("storing a switch now could hold the pushes for good");
         }

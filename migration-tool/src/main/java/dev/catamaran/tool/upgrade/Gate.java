@@ -3,12 +3,14 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
@@ -121,7 +123,7 @@ record Gate(
             return;
         }
         Set<String> ignored = new HashSet<>(accepted);
-        if (!job.progress().paused().isEmpty()) {
+        if (!job.progress().pausedSwitches().isEmpty()) {
             ignored.add(Fingerprint.HEALTH_CHECKS);
         }
         // clients are affected meanwhile, so this does not wait as long as the other checks
@@ -176,11 +178,15 @@ record Gate(
         Optional<Passed> recent =
                 passed.getAndSet(Optional.empty())
                         .filter(one -> observer.ticker().nowMs() - one.atMs() <= REUSE_MS);
-        keep(
-                recent.isPresent()
-                        ? recent.get().baseline()
-                        : Baseline.of(
-                                observer.retry("every node's instances", observer::inventories)));
+        if (recent.isPresent()) {
+            keep(recent.get().baseline());
+            return;
+        }
+        Collection<Inventory> now = observer.retry("every node's instances", observer::inventories);
+        if (tracksEdits()) {
+            requireEdits(now);
+        }
+        keep(Baseline.of(now));
     }
 
     /** The same for a rollback, which must not wait for a node: without any, the last one stays. */
@@ -228,14 +234,20 @@ record Gate(
         if (!isLast) {
             return "every node is ready" + content;
         }
+        List<Inventory> last = new ArrayList<>();
         awaitAgreement(
                 "every node to hold the same records",
                 observer.agreement(
                         Baseline.EMPTY,
                         reading -> {
-                            notePassed(reading.values());
+                            last.clear();
+                            last.addAll(reading.values());
                             return List.of();
                         }));
+        notePassed(last);
+        if (tracksEdits()) {
+            requireEdits(last);
+        }
         return "every node is ready and holds the same records" + content;
     }
 
@@ -265,7 +277,7 @@ record Gate(
         }
         notePassed(last);
         return summary(before, before.missingFrom(last))
-                + (step.endangersEdits() ? requireEdits(before.edits(), last) : "")
+                + (step.endangersEdits() || tracksEdits() ? requireEdits(last) : "")
                 + content(step).pass();
     }
 
@@ -296,9 +308,38 @@ record Gate(
         throw othersDiffer ? failure.notCausedBy(node) : failure;
     }
 
+    /**
+     * Nacos 2.x also drops edits by itself, so a roll compares each reading with the one before.
+     */
+    private boolean tracksEdits() {
+        return observer.file().way() == Way.ROLLING && !job.progress().rollback();
+    }
+
+    /** Compares and saves the edits in a step that takes no baseline. */
+    void trackEdits() throws IOException, StepFailedException, InterruptedException {
+        if (tracksEdits()) {
+            requireEdits(List.of(observer.inventory(observer.file().addresses().get(0))));
+        }
+    }
+
+    private void saveEdits(Edits edits) throws IOException {
+        Baseline saved = job.store().baseline();
+        if (!saved.edits().equals(edits)) {
+            job.store().saveBaseline(new Baseline(saved.ephemeral(), saved.persistent(), edits));
+        }
+    }
+
     /** Returns what the summary should add. */
-    private String requireEdits(Edits before, List<Inventory> now) throws StepFailedException {
+    private String requireEdits(Collection<Inventory> now) throws IOException, StepFailedException {
+        Edits before = job.store().baseline().edits();
         List<String> lost = before.lostIn(now);
+        if (!lost.isEmpty() && !accepted.contains(Edits.CHANGED)) {
+            saveEdits(before.withLossReported(now));
+            throw new StepFailedException.UndoWouldNotHelp(lossMessage(lost));
+        }
+        if (tracksEdits()) {
+            saveEdits(Edits.of(now));
+        }
         if (lost.isEmpty()) {
             return before.equals(Edits.NONE)
                     ? ""
@@ -307,28 +348,51 @@ record Gate(
                                     count(before.instances().size(), "instance"),
                                     count(before.services().size(), "service"));
         }
-        if (accepted.contains(Edits.CHANGED)) {
-            return "; " + Baseline.some(Set.copyOf(lost));
-        }
-        throw new StepFailedException.UndoWouldNotHelp(
-                "weights, offline flags or service settings have returned to their defaults:\n  %s\nSet them again, and go on. If your operators or applications changed them, add --accept %s"
-                        .formatted(String.join("\n  ", lost), Edits.CHANGED));
+        return "; " + Baseline.some(Set.copyOf(lost));
     }
 
-    /**
-     * What an undo should add to its result. The step begins anew with another baseline, so no
-     * later gate would tell.
-     */
+    private static String lossMessage(List<String> lost) {
+        return "weights, offline flags or service settings have returned to their defaults:\n  %s\nTo put these values back and go on, repeat the command with --restore-edits. If your operators or applications changed them, add --accept %s instead"
+                .formatted(String.join("\n  ", lost), Edits.CHANGED);
+    }
+
+    /** Sets the edits again that the last stop has named, unless they have been changed since. */
+    void restoreReportedEdits() throws IOException, StepFailedException, InterruptedException {
+        Edits saved = job.store().baseline().edits();
+        Edits reported = saved.onlyReported();
+        String node = observer.file().addresses().get(0);
+        if (!saved.reported().isEmpty()) {
+            observer.await(
+                    "the saved edits to be in force",
+                    () -> {
+                        Inventory now = observer.cluster().inventory(node);
+                        observer.cluster()
+                                .restarts()
+                                .edit(node, reported.toRestoreAmong(now.instances()));
+                        RecordChanges services =
+                                new RecordChanges(
+                                        reported.servicesToRestoreAt(now),
+                                        List.of(),
+                                        List.of(),
+                                        List.of());
+                        if (services.size() > 0) {
+                            observer.cluster().swaps().write(node, services);
+                        }
+                        return reported.lostIn(List.of(now));
+                    });
+            saveEdits(saved.withLossReported(List.of()));
+            observer.log().accept("  restored the edits that the last run named as lost");
+        }
+    }
+
+    /** What an undo should add to its result. */
     String describeLostEdits() {
         try {
-            List<String> lost = job.store().baseline().edits().lostIn(observer.inventories());
-            return lost.isEmpty()
-                    ? ""
-                    : "\n"
-                            + "These have returned to their defaults. Set them again, unless you"
-                            + " changed them:\n"
-                            + "  "
-                            + String.join("\n  ", lost);
+            Edits before = job.store().baseline().edits();
+            Collection<Inventory> now = observer.inventories();
+            saveEdits(before.withLossReported(now));
+            List<String> lost = before.lostIn(now);
+            return lost.isEmpty() ? "" : "\nMeanwhile, " + lossMessage(lost);
         } catch (IOException e) {
             return "\nWeights and offline flags could not be compared: " + e.getMessage();
         }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * @param rollback whether the remaining steps lead back to Nacos 1.x
  * @param done the results of the first steps
  * @param marks what the current step has chosen and done so far
- * @param paused the Nacos servers whose checks or pushes the job may have turned off
+ * @param paused the Nacos servers whose checks or pushes the job may have turned off, and its
+ *     temporary settings
  * @param failures each time that a step stopped the run
  * @param earlier the release before the upgrade; empty if it is unknown
  * @param later the release after the upgrade, also in the staged way; empty if it is unknown
@@ -97,6 +99,13 @@ public record JobProgress(
                 .filter(text -> text.startsWith(NOT_KEPT))
                 .map(text -> text.substring(NOT_KEPT.length()))
                 .distinct()
+                .toList();
+    }
+
+    /** The entries of {@link #paused} that are no temporary settings. */
+    public List<String> pausedSwitches() {
+        return paused.stream()
+                .filter(entry -> !entry.startsWith(TemporarySettings.PREFIX))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +67,10 @@ public interface PlatformInspector {
 
     default TrafficControl traffic() {
         return TrafficControl.NONE;
+    }
+
+    default SettingsControl settingsControl() {
+        return SettingsControl.NONE;
     }
 
     /** What the platform leaves on the nodes, for the report. */

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -10,6 +11,8 @@ import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,6 +39,9 @@ final class RestartSequence {
     /** Nacos reads its users and roles every 15 s. */
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(20);
 
+    /** With the default threshold, a peer's first three failures make a server an owner again. */
+    private static final Duration FOUR_FAILED_REPORTS = Duration.ofSeconds(10);
+
     private final Observer observer;
     private final RunningJob job;
     private final Gate gate;
@@ -43,10 +49,13 @@ final class RestartSequence {
     private final TrafficControl traffic;
     private final ClientFence fence;
     private final ConnectionDrain drain;
+    private final TemporarySettings settings;
     private Set<ConfigKey> configsBeforeStop = Set.of();
     private EphemeralSnapshot snapshot = EphemeralSnapshot.NONE;
 
-    RestartSequence(Gate gate, Watcher watcher, TrafficControl traffic) {
+    RestartSequence(
+            Gate gate, Watcher watcher, TrafficControl traffic, TemporarySettings settings) {
+        this.settings = settings;
         this.observer = gate.observer();
         this.job = gate.job();
         this.gate = gate;
@@ -115,6 +124,7 @@ final class RestartSequence {
             configsBeforeStop = new CatchUp(observer, gate, node).configs();
             if (server.runs().test(observer.cluster().node(node))) {
                 boolean vacated = vacate(node);
+                settings.lowerFailureThreshold(observer.state(), node);
                 if (!isUndo()) {
                     new ExpiryPause(observer, job).saveForNextStart(node);
                     // the drain has taken time, and a second stop could cost the majority
@@ -133,6 +143,7 @@ final class RestartSequence {
         }
         boolean stopsNow = !job.hasRun(server.stop(), node);
         job.stop(server, node);
+        settings.serverStopped(node);
         // without a refusal, the peers would only begin their count of failures anew
         if (stopsNow && !server.isMember() && !server.isNacos1() && job.refusesWhileStopped()) {
             hastenDetection(observer.state(), node);
@@ -341,10 +352,16 @@ final class RestartSequence {
                                     client.canConnect(node)
                                             ? List.of()
                                             : List.of("its HTTP port is closed");
+            if (!settings.serversWith(TemporarySetting.FAILURE_THRESHOLD).isEmpty()) {
+                observer.poll(node + " to answer", FOUR_FAILED_REPORTS, listens);
+                settings.restore(TemporarySetting.FAILURE_THRESHOLD);
+            }
             job.awaitStart(server.start(), node, listens);
             join(node, waitingPeers);
         }
         job.awaitStart(server.start(), node, answers);
+        // with a threshold of 0, a peer that has not reconnected yet would count the server as down
+        settings.restore(TemporarySetting.FAILURE_THRESHOLD);
     }
 
     /**
@@ -384,7 +401,9 @@ final class RestartSequence {
             gate.restoreEdits(node);
         }
         if (!isUndo()) {
-            if (step.swapsForward()) {
+            if (step.swapsForward()
+                    || (job.progress().restarts()
+                            && !gate.accepted().contains(SecurityNotes.SECRET_CHANGED))) {
                 requireTokens(node);
             }
             gate.requireFingerprint(readySinceMs);
@@ -471,8 +490,33 @@ final class RestartSequence {
                                             .formatted(node, other));
                         }
                     }
+                    if (!problems.isEmpty() && job.progress().restarts()) {
+                        problems.add(
+                                "Put the old secret back, or turn logins off. To lock applications"
+                                    + " out until they log in again, add --accept "
+                                        + SecurityNotes.SECRET_CHANGED);
+                    }
                     return problems;
                 });
+    }
+
+    /** Takes the temporary settings back, as a run ends. */
+    void restoreSettings() throws InterruptedException {
+        settings.restore(TemporarySetting.FAILURE_THRESHOLD);
+        if (settings.serversWith(TemporarySetting.EDIT_EXPIRY).isEmpty()
+                && settings.serversWith(TemporarySetting.CLIENT_EXPIRY).isEmpty()) {
+            return;
+        }
+        observer.log().accept("  restoring the expiry times");
+        try {
+            // whatever the raised times have put off would happen at once
+            drain.cancelPendingExpiry();
+        } catch (IOException | StepFailedException e) {
+            observer.warn("check your weights and offline flags in a minute: " + e.getMessage());
+            abandon().forEach(observer::warn);
+        }
+        settings.restore(TemporarySetting.CLIENT_EXPIRY);
+        settings.restore(TemporarySetting.EDIT_EXPIRY);
     }
 
     /** Resumes pushes and admits clients, as a run ends. Returns what could not be done. */

@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.function.UnaryOperator;
  * A job's progress, and the commands whose effects must survive a kill: each is marked in the store
  * before and after it runs, so that a resumed step neither skips nor wrongly repeats it.
  */
-final class RunningJob {
+final class RunningJob implements TemporarySettings.Journal {
 
     private static final String BEGUN = "begun";
     private static final String DONE = "done";
@@ -105,6 +106,16 @@ final class RunningJob {
         JobProgress changed = change.apply(progress);
         store.save(changed);
         progress = changed;
+    }
+
+    @Override
+    public List<String> toRestore() {
+        return progress.paused();
+    }
+
+    @Override
+    public void setToRestore(String entry, boolean listed) throws IOException {
+        update(now -> now.withPaused(entry, listed));
     }
 
     Optional<String> mark(String key) {

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.watch.Absences;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Expectation;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,8 @@ final class Watcher implements Observer.Alarm {
     private final Map<String, Long> returnedInStep = new TreeMap<>();
     private List<String> harm = List.of();
     private boolean undoWouldHelp;
+    private Edits edits = Edits.NONE;
+    private final Set<String> lostEdits = new TreeSet<>();
     private final Map<String, Duration> longestGaps = new TreeMap<>();
     private OptionalLong outageSinceMs = OptionalLong.empty();
     private Event lastSample = Event.of(0, Event.Kind.SAMPLE, "");
@@ -117,6 +121,35 @@ final class Watcher implements Observer.Alarm {
     void expect(Expectation disturbance) {
         expected = disturbance;
         disturbance.replaced().ifPresent(node -> replaced = node);
+    }
+
+    /** Names each of these edits as soon as a reading lacks it. The gate decides what follows. */
+    synchronized void watchEdits(Edits saved) {
+        edits = saved;
+    }
+
+    synchronized boolean sawLostEdits() {
+        return !lostEdits.isEmpty();
+    }
+
+    private void nameLostEdits(Reading reading, Expectation during) {
+        Map<String, Set<String>> unedited = new HashMap<>(reading.unedited());
+        // a starting server has the instances before their edits
+        during.replaced().ifPresent(unedited::remove);
+        edits.instances()
+                .forEach(
+                        (instance, routing) -> {
+                            if (!unedited.isEmpty()
+                                    && unedited.values().stream()
+                                            .allMatch(listed -> listed.contains(instance))
+                                    && lostEdits.add(instance)) {
+                                String text =
+                                        "%s was %s, and is now listed as online with weight 1"
+                                                .formatted(instance, routing);
+                                observer.warn(text);
+                                record(Event.Kind.DISTURBANCE, text);
+                            }
+                        });
     }
 
     void expectHeldPushes(boolean held) {
@@ -286,6 +319,7 @@ final class Watcher implements Observer.Alarm {
     private synchronized Set<String> take(Reading reading, Expectation during) {
         long now = observer.ticker().nowMs();
         lastReadingMs = now;
+        nameLostEdits(reading, during);
         Verdict earlier = verdict;
         verdict = earlier.after(reading, now, during);
         recordDisturbances(verdict.endedSince(earlier));

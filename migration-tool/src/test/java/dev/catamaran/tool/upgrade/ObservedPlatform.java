@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.migrate.Access;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -64,6 +65,14 @@ record ObservedPlatform(
                                 return switch (method.getName()) {
                                     // the simulated cluster has one thread
                                     case "hasSeparateMachines" -> false;
+                                    // the script waits in real time, and LiveSettingsScriptTest
+                                    // runs it
+                                    case "settingsControl" ->
+                                            real.inspector()
+                                                            .settingsControl()
+                                                            .equals(SettingsControl.NONE)
+                                                    ? SettingsControl.NONE
+                                                    : cluster.settings;
                                     case "traffic" -> observe(real.inspector().traffic());
                                     default -> method.invoke(real.inspector(), arguments);
                                 };

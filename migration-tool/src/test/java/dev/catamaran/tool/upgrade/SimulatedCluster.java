@@ -18,6 +18,7 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Reading.Answer;
@@ -139,6 +140,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     String failsLate = "";
 
     final SimulatedContent content = new SimulatedContent(this);
+    final SimulatedSettings settings = new SimulatedSettings(this);
     final SimulatedRestarts restarts = new SimulatedRestarts(this);
 
     /** What owners say of instances that only some nodes list. */
@@ -537,7 +539,13 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                                     ? Map.of(Write.PERSISTENT, "503")
                                     : Map.of()));
         }
-        return new Reading(readings);
+        return new Reading(
+                readings,
+                restarts.offline
+                        ? Map.of()
+                        : Map.of(
+                                machines.get(0).address,
+                                Set.of(SimulatedRestarts.EDITED.toString())));
     }
 
     @Override
@@ -548,6 +556,11 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public RestartClient restarts() {
         return restarts;
+    }
+
+    @Override
+    public SettingsControl settingsControl() {
+        return settings;
     }
 
     @Override

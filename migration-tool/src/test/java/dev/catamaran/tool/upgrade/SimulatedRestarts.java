@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     private final Map<String, Rule> rules = new HashMap<>();
     private final Map<String, Long> timers = new HashMap<>();
     private final Map<String, Long> configsCurrentAtMs = new HashMap<>();
-    private final Map<String, Long> editsExpireAtMs = new HashMap<>();
+    final Map<String, Long> editsExpireAtMs = new HashMap<>();
     private final Map<String, Long> replicatedAtMs = new HashMap<>();
     private long registeredAgainAtMs;
     private boolean watchdogWaits;
@@ -126,7 +127,15 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                 refusingWrites.remove(address);
             }
         }
-        offline &= !editsExpireAtMs.values().removeIf(atMs -> atMs <= cluster.nowMs());
+        offline &=
+                !editsExpireAtMs
+                        .entrySet()
+                        .removeIf(
+                                due ->
+                                        due.getValue() <= cluster.nowMs()
+                                                && !cluster.settings.has(
+                                                        due.getKey(),
+                                                        TemporarySetting.EDIT_EXPIRY));
     }
 
     void driverDies() {
@@ -153,6 +162,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         }
         holdingPushes.remove(address);
         editsExpireAtMs.remove(address);
+        cluster.settings.stops(address);
         configsCurrentAtMs.remove(address);
     }
 

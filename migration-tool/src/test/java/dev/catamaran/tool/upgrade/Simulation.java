@@ -50,6 +50,7 @@ public final class Simulation implements JobStore {
     Optional<String> targetRelease = Optional.empty();
     boolean confirms = true;
     boolean acceptMissing;
+    boolean restoreEdits;
     boolean takeOver;
     boolean journalIsBroken;
     boolean undoesHarm;
@@ -203,7 +204,8 @@ public final class Simulation implements JobStore {
                         operator,
                         "host",
                         accepted,
-                        step -> confirms);
+                        step -> confirms,
+                        restoreEdits);
         Result result = new Driver(observer, platform, this, progress, options).run();
         if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED, Outcome.RESTARTED)
                 .contains(result.outcome())) {

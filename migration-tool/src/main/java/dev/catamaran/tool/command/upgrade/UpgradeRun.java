@@ -79,6 +79,13 @@ final class UpgradeRun {
     private boolean acceptMissing;
 
     @Option(
+            names = "--restore-edits",
+            description =
+                    "Put back the weights, offline flags and service settings that the last run"
+                        + " named as lost.")
+    private boolean restoreEdits;
+
+    @Option(
             names = "--take-over",
             description = "Abandon any other job of this cluster, and plan from its present state.")
     private boolean takeOver;
@@ -137,6 +144,7 @@ final class UpgradeRun {
                         until == null ? "" : "--until=" + until,
                         yes ? "--yes" : "",
                         acceptMissing ? "--accept-missing" : "",
+                        restoreEdits ? "--restore-edits" : "",
                         takeOver ? "--take-over" : "")
                 .filter(word -> !word.isEmpty())
                 .toList();
@@ -287,7 +295,8 @@ final class UpgradeRun {
                 System.getProperty("user.name", "unknown"),
                 Worker.here().host(),
                 common.accepted(),
-                step -> yes || typesYes(THIS_STEP));
+                step -> yes || typesYes(THIS_STEP),
+                restoreEdits);
     }
 
     private boolean confirms(OrderResult preview, UpgradePrinter printer) {

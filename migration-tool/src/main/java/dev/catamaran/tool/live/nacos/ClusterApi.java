@@ -133,7 +133,11 @@ public record ClusterApi(Transport transport, ServerKind kind) {
 
     /** Has the group's leader, which has this raft address, take a snapshot. */
     public void requestSnapshot(String group, String leader) throws IOException {
-        raftCommand(group, "doSnapshot", leader).requireOk();
+        ServerReply reply = raftCommand(group, "doSnapshot", leader).requireOk();
+        // a failure has status 200 too, and Nacos 3.x gives every outcome the code 0
+        if (reply.json().path("code").asInt(-1) != (kind.isV3() ? 0 : 200)) {
+            throw reply.unexpected();
+        }
     }
 
     /** Gives this server of 2.x the report that a peer would send about itself. */

@@ -60,6 +60,7 @@ record HostAction(List<String> command, byte[] script) {
                         "member",
                         "logs",
                         "release-files",
+                        "live-settings",
                         "cleanup",
                         layout)
                 .map(name -> Resources.text("hosts/" + name + ".sh"))

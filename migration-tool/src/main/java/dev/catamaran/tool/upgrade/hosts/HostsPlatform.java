@@ -24,6 +24,7 @@ import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
@@ -60,6 +61,11 @@ public final class HostsPlatform implements ServerControl {
 
     private RemoteHost at(String address) {
         return new RemoteHost(context.programs(), ssh(), file, hosts.at(address).orElseThrow());
+    }
+
+    @Override
+    public SettingsControl settingsControl() {
+        return new HostSettings(this::at);
     }
 
     @Override

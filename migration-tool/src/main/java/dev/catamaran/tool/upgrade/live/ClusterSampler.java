@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Reading.Answer;
 import dev.catamaran.tool.upgrade.watch.Reading.NodeReading;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Takes the watcher's readings, at all nodes at once and on connections of its own, so that a slow
@@ -90,6 +94,7 @@ final class ClusterSampler implements AutoCloseable {
                 .forEach(services::add);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ROUND_LIMIT_MS);
         String value = Long.toString(System.currentTimeMillis());
+        Map<String, Set<String>> unedited = new ConcurrentHashMap<>();
         List<Future<Set<String>>> lists = new ArrayList<>();
         List<Future<Map<String, String>>> members = new ArrayList<>();
         for (String address : nodes) {
@@ -99,8 +104,16 @@ final class ClusterSampler implements AutoCloseable {
                             () -> {
                                 // the server may have been replaced by one with another API
                                 node.identify();
-                                return InventoryReader.ephemeral(
-                                        node.server(), node.kind(), services);
+                                List<InstanceRecord> listed =
+                                        InventoryReader.instances(
+                                                node.server(), node.kind(), services);
+                                unedited.put(
+                                        address,
+                                        listed.stream()
+                                                .filter(one -> !Edits.isEdited(one))
+                                                .map(one -> one.key().toString())
+                                                .collect(Collectors.toSet()));
+                                return InventoryReader.ephemeral(listed);
                             }));
             members.add(threads.submit(node::members));
         }
@@ -132,7 +145,7 @@ final class ClusterSampler implements AutoCloseable {
             }
             readings.add(reading(nodes.get(i), lists.get(i), members.get(i), failed, deadline));
         }
-        return new Reading(readings);
+        return new Reading(readings, Map.copyOf(unedited));
     }
 
     private static NodeReading reading(

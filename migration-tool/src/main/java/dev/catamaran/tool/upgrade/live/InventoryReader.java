@@ -70,19 +70,14 @@ final class InventoryReader {
     }
 
     /** The healthy ephemeral instances that a client would get. */
-    static Set<String> ephemeral(LiveServer server, ServerKind kind, List<ServiceKey> services)
-            throws IOException {
-        return ephemeral(instances(server, kind, services));
-    }
-
-    private static Set<String> ephemeral(List<InstanceRecord> instances) {
+    static Set<String> ephemeral(List<InstanceRecord> instances) {
         return instances.stream()
                 .filter(instance -> instance.ephemeral() && instance.healthy())
                 .map(instance -> instance.key().toString())
                 .collect(Collectors.toSet());
     }
 
-    private static List<InstanceRecord> instances(
+    static List<InstanceRecord> instances(
             LiveServer server, ServerKind kind, List<ServiceKey> services) throws IOException {
         return Parallel.map(services, PARALLEL, new Instances(server::once, kind)::list).stream()
                 .flatMap(List::stream)

@@ -2,15 +2,19 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What operators may have set: weights, offline flags and service settings that differ from the
@@ -18,13 +22,50 @@ import java.util.TreeSet;
  *
  * @param instances by the text of their keys
  * @param services those with a protect threshold, metadata or a selector
+ * @param settings the values of those services
+ * @param reported the instances and services that a stop has named as lost
  */
-public record Edits(Map<String, Edits.Routing> instances, Set<String> services) {
+public record Edits(
+        Map<String, Edits.Routing> instances,
+        Set<String> services,
+        Map<String, Edits.ServiceSettings> settings,
+        Set<String> reported) {
 
-    public static final Edits NONE = new Edits(Map.of(), Set.of());
+    public static final Edits NONE = new Edits(Map.of(), Set.of(), Map.of(), Set.of());
 
     /** The key by which the operator accepts that edits return to their defaults. */
     public static final String CHANGED = "edits-changed";
+
+    /** Jobs of earlier versions lack the last two. */
+    public Edits {
+        settings = Objects.requireNonNullElse(settings, Map.of());
+        reported = Objects.requireNonNullElse(reported, Set.of());
+    }
+
+    /** A service's settings, as the journal can store them. */
+    public record ServiceSettings(
+            float protectThreshold,
+            Map<String, String> metadata,
+            Selector.@Nullable Label selector,
+            boolean ephemeral) {
+        static ServiceSettings of(ServiceRecord service) {
+            return new ServiceSettings(
+                    service.protectThreshold(),
+                    service.metadata(),
+                    service.selector() instanceof Selector.Label label ? label : null,
+                    service.ephemeral());
+        }
+
+        ServiceRecord toRecord(ServiceKey key) {
+            return new ServiceRecord(
+                    key,
+                    protectThreshold,
+                    new TreeMap<>(metadata),
+                    selector == null ? new Selector.None() : selector,
+                    ephemeral,
+                    LegacyExtras.NONE);
+        }
+    }
 
     /** The fields that decide how much traffic an instance gets. */
     public record Routing(double weight, boolean enabled) {
@@ -47,7 +88,7 @@ public record Edits(Map<String, Edits.Routing> instances, Set<String> services) 
     /** The edits that any of these nodes shows. */
     public static Edits of(Collection<Inventory> nodes) {
         Map<String, Routing> instances = new TreeMap<>();
-        Set<String> services = new TreeSet<>();
+        Map<String, ServiceSettings> services = new TreeMap<>();
         for (Inventory node : nodes) {
             node.instances()
                     .filter(Edits::isEdited)
@@ -55,9 +96,9 @@ public record Edits(Map<String, Edits.Routing> instances, Set<String> services) 
             node.records().entries().values().stream()
                     .map(ServiceEntry::service)
                     .filter(Edits::hasSettings)
-                    .forEach(one -> services.add(one.key().text()));
+                    .forEach(one -> services.put(one.key().text(), ServiceSettings.of(one)));
         }
-        return new Edits(instances, services);
+        return new Edits(instances, services.keySet(), services, Set.of());
     }
 
     static boolean hasSettings(ServiceRecord service) {
@@ -71,27 +112,61 @@ public record Edits(Map<String, Edits.Routing> instances, Set<String> services) 
      * Nacos loses an edit only as a whole, so a change to another value is somebody's intention.
      */
     public List<String> lostIn(Collection<Inventory> nodes) {
+        return List.copyOf(losses(nodes).values());
+    }
+
+    /** These edits, with those marked as reported that the nodes have lost. */
+    public Edits withLossReported(Collection<Inventory> nodes) {
+        return new Edits(instances, services, settings, losses(nodes).keySet());
+    }
+
+    /** The reported edits whose values are known. */
+    public Edits onlyReported() {
+        Map<String, Routing> ofInstances = new TreeMap<>(instances);
+        Map<String, ServiceSettings> ofServices = new TreeMap<>(settings);
+        ofInstances.keySet().retainAll(reported);
+        ofServices.keySet().retainAll(reported);
+        return new Edits(ofInstances, ofServices.keySet(), ofServices, reported);
+    }
+
+    private Map<String, String> losses(Collection<Inventory> nodes) {
         Edits now = of(nodes);
-        Set<String> lost = new TreeSet<>();
+        Map<String, String> lost = new TreeMap<>();
         for (InstanceRecord instance : nodes.stream().flatMap(Inventory::instances).toList()) {
             String key = instance.key().toString();
             if (instances.containsKey(key) && !now.instances.containsKey(key)) {
-                lost.add(
+                lost.put(
+                        key,
                         "%s was %s, and is now %s"
                                 .formatted(key, instances.get(key), Routing.DEFAULT));
             }
             String service = instance.service().text();
             if (services.contains(service) && !now.services.contains(service)) {
-                lost.add(service + " has lost its protect threshold, metadata or selector");
+                lost.put(
+                        service, service + " has lost its protect threshold, metadata or selector");
             }
         }
-        return List.copyOf(lost);
+        return lost;
+    }
+
+    /** The services that have lost their settings, with them. */
+    public List<ServiceRecord> servicesToRestoreAt(Inventory node) {
+        Set<String> lost = losses(List.of(node)).keySet();
+        return settings.entrySet().stream()
+                .filter(one -> lost.contains(one.getKey()))
+                .map(one -> one.getValue().toRecord(ServiceKey.parse(one.getKey())))
+                .toList();
     }
 
     /** The ephemeral instances that have registered again without their edit, with it. */
     public List<InstanceRecord> toRestoreAt(Inventory node) {
+        return toRestoreAmong(node.registered().stream());
+    }
+
+    /** The same for instances of either kind. */
+    public List<InstanceRecord> toRestoreAmong(Stream<InstanceRecord> current) {
         List<InstanceRecord> restored = new ArrayList<>();
-        for (InstanceRecord one : node.registered()) {
+        for (InstanceRecord one : current.toList()) {
             Routing edit = instances.get(one.key().toString());
             if (edit != null && !isEdited(one)) {
                 restored.add(
@@ -100,7 +175,7 @@ public record Edits(Map<String, Edits.Routing> instances, Set<String> services) 
                                 edit.weight(),
                                 edit.enabled(),
                                 one.healthy(),
-                                true,
+                                one.ephemeral(),
                                 one.metadata(),
                                 "",
                                 LegacyExtras.NONE));

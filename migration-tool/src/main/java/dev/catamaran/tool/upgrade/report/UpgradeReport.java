@@ -276,10 +276,16 @@ public record UpgradeReport(
         if (done.contains(Step.Kind.COMPANION) && !done.contains(Step.Kind.STOP_COMPANION)) {
             remains.add("The companion runs.");
         }
-        if (!progress.paused().isEmpty()) {
+        progress.paused().stream()
+                .filter(entry -> !progress.pausedSwitches().contains(entry))
+                .forEach(
+                        entry ->
+                                remains.add(
+                                        "The " + entry + " may still have its temporary value."));
+        if (!progress.pausedSwitches().isEmpty()) {
             remains.add(
                     "The expiry checks of "
-                            + String.join(", ", progress.paused())
+                            + String.join(", ", progress.pausedSwitches())
                             + " may still be paused.");
         }
         if (!done.isEmpty()) {

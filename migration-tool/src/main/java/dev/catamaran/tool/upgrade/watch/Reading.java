@@ -6,8 +6,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the nodes showed to a client at about one moment. */
-public record Reading(List<NodeReading> nodes) {
+/**
+ * What the nodes showed to a client at about one moment.
+ *
+ * @param unedited the sampled instances that each node lists as online with weight 1
+ */
+public record Reading(List<NodeReading> nodes, Map<String, Set<String>> unedited) {
+
+    public Reading(List<NodeReading> nodes) {
+        this(nodes, Map.of());
+    }
 
     /** How a node answered the list queries. */
     public enum Answer {

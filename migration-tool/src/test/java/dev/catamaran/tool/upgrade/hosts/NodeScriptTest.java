@@ -391,6 +391,20 @@ class NodeScriptTest {
     }
 
     @Test
+    void cleanupRemovesTheCopiedJavaOnceTheStartScriptNoLongerNamesIt() throws Exception {
+        prepare(
+                BARE_HOME
+                        + "mkdir nacos/java-17; touch nacos/java-17/.catamaran-stamp upgrade/mine;"
+                        + " echo JAVA_HOME=$home/java-17 >>nacos/bin/startup.sh");
+        assertStarts("old given");
+        cleanUp(IN_PLACE, Set.of(Cleanup.Kind.PROGRAMS));
+        assertThat(root.resolve("nacos/java-17")).exists();
+        prepare("sed -i /java-17/d nacos/bin/startup.sh");
+        cleanUp(IN_PLACE, Set.of(Cleanup.Kind.PROGRAMS));
+        assertThat(root.resolve("nacos/java-17")).doesNotExist();
+    }
+
+    @Test
     void ciRunsTheScriptsOnAnOldBash() throws Exception {
         assumeTrue(Boolean.getBoolean("require.programs"));
         assertThat(bash("bash -c 'echo $BASH_VERSION'").out()).as("TEST_BASH").startsWith("4.");

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class EditsTest {
 
@@ -85,5 +86,28 @@ class EditsTest {
                                 .problems())
                 .containsExactly(
                         KEY + " is offline with weight 1.0 at a, but online with weight 1.0 at b");
+    }
+
+    @Test
+    void onlyWhatWasReportedAndHasNoOtherValueIsRestored() {
+        Inventory lost = node(0, 1, true);
+        Edits service = before.withLossReported(List.of(node(0, 3, false))).onlyReported();
+        assertThat(service.toRestoreAt(lost)).isEmpty();
+        assertThat(service.servicesToRestoreAt(lost))
+                .containsExactly(ServiceRecord.of(SERVICE, 0.5f, new TreeMap<>()));
+        Edits both = before.withLossReported(List.of(lost)).onlyReported();
+        assertThat(both.toRestoreAt(lost)).isEqualTo(node(0, 3, false).registered());
+        assertThat(both.toRestoreAt(node(0.2f, 2, true))).isEmpty();
+        assertThat(both.servicesToRestoreAt(node(0.2f, 2, true))).isEmpty();
+    }
+
+    @Test
+    void editsOfThisAndEarlierVersionsAreReadFromTheJournal() {
+        JsonMapper json = JsonMapper.shared();
+        Edits reported = before.withLossReported(List.of(node(0, 1, true)));
+        assertThat(json.readValue(json.writeValueAsString(reported), Edits.class))
+                .isEqualTo(reported);
+        assertThat(json.readValue("{\"instances\":{},\"services\":[]}", Edits.class))
+                .isEqualTo(Edits.NONE);
     }
 }

@@ -1,0 +1,39 @@
+package dev.catamaran.tool.upgrade.settings;
+
+import java.io.IOException;
+
+/** A platform's means to change the settings of a running Nacos server. */
+public interface SettingsControl {
+
+    /** A container's file is often mounted, so that it is read-only, shared or not watched. */
+    SettingsControl NONE = (address, setting, on) -> Result.UNSUPPORTED;
+
+    /** How a change has ended. */
+    enum Result {
+        RELOADED(""),
+        /** Nacos 1.x logs no reload, and nor does a server with another log level or folder. */
+        UNCONFIRMED("logs/nacos.log shows no reload"),
+        NOT_RUNNING("no Nacos runs in the home"),
+        SET_BY_OPERATOR("the server has a value of yours"),
+        NOT_WRITABLE(
+                "conf/application.properties is no plain file that the server's user owns and can"
+                    + " write"),
+        UNSUPPORTED("that needs the platform hosts, with flock");
+
+        final String reason;
+
+        Result(String reason) {
+            this.reason = reason;
+        }
+    }
+
+    /**
+     * Gives a server the temporary value, or the default again. Only the process keeps it, so its
+     * file is as it was when this returns.
+     */
+    Result set(String address, TemporarySetting setting, boolean on)
+            throws IOException, InterruptedException;
+
+    /** Takes the warm-up that the upgrade has turned on out of the operator's own file. */
+    default void removeWarmup(String address) throws IOException, InterruptedException {}
+}

@@ -1,0 +1,164 @@
+package dev.catamaran.tool.upgrade.settings;
+
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.settings.SettingsControl.Result;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The temporary settings of one run. Each is journaled before it is set, so that a later run can
+ * restore it. A setting that cannot be changed stops nothing.
+ */
+public final class TemporarySettings {
+
+    /** Begins this class's entries in the journal. */
+    public static final String PREFIX = "setting ";
+
+    /** The job's durable list of what it must restore. */
+    public interface Journal {
+        List<String> toRestore();
+
+        void setToRestore(String entry, boolean listed) throws IOException;
+    }
+
+    private final SettingsControl control;
+    private final Journal journal;
+    private final Consumer<String> log;
+    private final Set<String> tried = new HashSet<>();
+
+    private final Set<String> notes = new HashSet<>();
+
+    public TemporarySettings(SettingsControl control, Journal journal, Consumer<String> log) {
+        this.control = control;
+        this.journal = journal;
+        this.log = log;
+    }
+
+    private static String entry(TemporarySetting setting, String address) {
+        return PREFIX + setting.key + " at " + address;
+    }
+
+    /** The servers that may have the temporary value. */
+    public List<String> serversWith(TemporarySetting setting) {
+        String prefix = entry(setting, "");
+        return journal.toRestore().stream()
+                .filter(entry -> entry.startsWith(prefix))
+                .map(entry -> entry.substring(prefix.length()))
+                .toList();
+    }
+
+    /** Raises the expiry times of the servers that await their upgrade, or expire live clients. */
+    public void raiseExpiryTimes(ClusterState cluster, String target)
+            throws IOException, InterruptedException {
+        for (NodeState node : cluster.nodes()) {
+            boolean expiresReplicas =
+                    node.release().filter(NacosReleases::keepsFirstClientRevision).isPresent();
+            if (expiresReplicas || node.runsBefore(target)) {
+                apply(TemporarySetting.EDIT_EXPIRY, node);
+            }
+            if (expiresReplicas) {
+                apply(TemporarySetting.CLIENT_EXPIRY, node);
+            }
+        }
+    }
+
+    /** Has the Nacos peers of a server that is about to stop count it as down at once. */
+    public void lowerFailureThreshold(ClusterState cluster, String stopping)
+            throws IOException, InterruptedException {
+        for (NodeState peer : cluster.nodes()) {
+            if (!peer.address().equals(stopping) && peer.runsAtLeast("1.4.1")) {
+                // an earlier lease may have run out
+                tried.remove(entry(TemporarySetting.FAILURE_THRESHOLD, peer.address()));
+                apply(TemporarySetting.FAILURE_THRESHOLD, peer);
+            }
+        }
+    }
+
+    private void apply(TemporarySetting setting, NodeState node)
+            throws IOException, InterruptedException {
+        String entry = entry(setting, node.address());
+        if (!tried.add(entry)) {
+            return;
+        }
+        if (control.equals(SettingsControl.NONE)) {
+            noteCost(setting, "any server", Result.UNSUPPORTED.reason);
+            return;
+        }
+        boolean wasListed = journal.toRestore().contains(entry);
+        journal.setToRestore(entry, true);
+        Result result;
+        try {
+            result = control.set(node.address(), setting, true);
+        } catch (IOException e) {
+            tried.remove(entry);
+            noteCost(setting, node.address(), String.valueOf(e.getMessage()));
+            return;
+        }
+        if (result == Result.RELOADED) {
+            log.accept(
+                    "  set %s=%d at %s for now"
+                            .formatted(setting.key, setting.value, node.address()));
+        } else if (result != Result.UNCONFIRMED || node.runsNacos2OrLater()) {
+            noteCost(setting, node.address(), result.reason);
+            journal.setToRestore(entry, wasListed || result == Result.UNCONFIRMED);
+        }
+    }
+
+    private void noteCost(TemporarySetting setting, String where, String reason) {
+        String note =
+                "  note: the driver cannot rely on %s=%d at %s (%s), so %s"
+                        .formatted(setting.key, setting.value, where, reason, setting.costWithout);
+        if (notes.add(note)) {
+            log.accept(note);
+        }
+    }
+
+    /** Restores the default everywhere. A server at which that fails stays in the journal. */
+    public void restore(TemporarySetting setting) throws InterruptedException {
+        for (String address : serversWith(setting)) {
+            try {
+                Result result = control.set(address, setting, false);
+                if (result == Result.NOT_WRITABLE) {
+                    throw new IOException(result.reason);
+                }
+                forget(entry(setting, address));
+            } catch (IOException e) {
+                log.accept(
+                        "  warning: %s may keep %s=%d until this job's next run or its own restart: %s"
+                                .formatted(address, setting.key, setting.value, e.getMessage()));
+            }
+        }
+    }
+
+    /** Notes that a server's temporary settings have ended with its process. */
+    public void serverStopped(String address) throws IOException {
+        for (TemporarySetting setting : TemporarySetting.values()) {
+            forget(entry(setting, address));
+        }
+    }
+
+    private void forget(String entry) throws IOException {
+        tried.remove(entry);
+        if (journal.toRestore().contains(entry)) {
+            journal.setToRestore(entry, false);
+        }
+    }
+
+    /** After an upgrade, lets the servers start as they did before it. */
+    public void removeWarmup(List<String> addresses) throws InterruptedException {
+        for (String address : addresses) {
+            try {
+                control.removeWarmup(address);
+            } catch (IOException e) {
+                log.accept(
+                        "  warning: %s keeps nacos.naming.data.warmup=true: %s"
+                                .formatted(address, e.getMessage()));
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.catamaran.tool.upgrade;
+
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** The temporary settings in the processes of a {@link SimulatedCluster}. No lease runs out. */
+final class SimulatedSettings implements SettingsControl {
+
+    private final SimulatedCluster cluster;
+    final Set<Map.Entry<String, TemporarySetting>> inForce = new HashSet<>();
+    final Set<String> withoutWarmup = new HashSet<>();
+    Result result = Result.RELOADED;
+
+    SimulatedSettings(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    boolean has(String address, TemporarySetting setting) {
+        return inForce.contains(Map.entry(address, setting));
+    }
+
+    void stops(String address) {
+        inForce.removeIf(entry -> entry.getKey().equals(address));
+    }
+
+    @Override
+    public Result set(String address, TemporarySetting setting, boolean on) {
+        if (result == Result.RELOADED) {
+            if (on) {
+                inForce.add(Map.entry(address, setting));
+            } else {
+                inForce.remove(Map.entry(address, setting));
+            }
+            cluster.hook.accept("set " + setting);
+        }
+        return result;
+    }
+
+    @Override
+    public void removeWarmup(String address) {
+        withoutWarmup.add(address);
+    }
+}

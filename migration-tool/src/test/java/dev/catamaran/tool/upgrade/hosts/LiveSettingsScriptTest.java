@@ -1,0 +1,122 @@
+package dev.catamaran.tool.upgrade.hosts;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code live-settings.sh} beside a process that logs each new value of the key a.b-c. */
+class LiveSettingsScriptTest {
+
+    private static final String BASH = System.getenv().getOrDefault("TEST_BASH", "bash");
+    private static final String RELOADER =
+            """
+            while sleep 0.05; do
+                now=$(grep -a ^a.b-c= conf/application.properties) && [ "$now" != "$last" ] &&
+                    echo "Get it config from env, $now" >>logs/nacos.log && last=$now
+            done
+            """;
+
+    /** It is no UTF-8, and its last line is unfinished. */
+    private static final String OWN = "# \u00d6\u00d0\r\n# a.b-c=3\r\nown=1\\";
+
+    private static final FileTime MODIFIED = FileTime.fromMillis(1_000_000_123);
+
+    @TempDir Path home;
+    private Path file;
+    private Process server;
+    private Process reloader;
+
+    @BeforeEach
+    void start() throws Exception {
+        Files.createDirectory(home.resolve("logs"));
+        file = Files.createDirectory(home.resolve("conf")).resolve("application.properties");
+        write(OWN);
+        Files.writeString(home.resolve("node.sh"), HostAction.scripts("in-place"));
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        "bash", "-c", "read", "java", "-Dnacos.home=" + home, "-Doption=1");
+        builder.environment().put("A_VARIABLE", "1");
+        server = builder.start();
+        reloader = new ProcessBuilder("bash", "-c", RELOADER).directory(home.toFile()).start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.destroyForcibly();
+        reloader.destroyForcibly();
+    }
+
+    private void write(String text) throws Exception {
+        Files.setLastModifiedTime(Files.writeString(file, text, ISO_8859_1), MODIFIED);
+    }
+
+    private String run(String action) throws Exception {
+        String script =
+                "PATH=${BASH%/*}:$PATH TMPDIR=$PWD user=$(id -un) home=$PWD dir=$PWD/d"
+                    + " nacos2=$PWD/n layout=in-place; . ./node.sh "
+                        + action;
+        CommandProcess.Output output =
+                CommandProcess.capture(
+                        new ProcessBuilder(BASH, "-c", script).directory(home.toFile()),
+                        CommandProcess.Input.NONE,
+                        Duration.ofMinutes(1));
+        assertThat(output.exitCode()).as(output.error()).isZero();
+        return Facts.parse(output.out()).text("result");
+    }
+
+    private void assertFileIs(String text) throws Exception {
+        assertThat(Files.readString(file, ISO_8859_1)).isEqualTo(text);
+        assertThat(Files.getLastModifiedTime(file)).isEqualTo(MODIFIED);
+    }
+
+    @Test
+    void theDefaultReturnsWithoutTheDriverAndTheFileIsAsItWas() throws Exception {
+        assertThat(run("set-live a.b-c 0 1 3")).isEqualTo("RELOADED");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> {
+                            assertThat(home.resolve("logs/nacos.log"))
+                                    .content()
+                                    .containsSubsequence("=0", "=3");
+                            assertFileIs(OWN);
+                        });
+    }
+
+    @Test
+    void theOperatorsOwnValuesAndLinkedFilesAreLeftAlone() throws Exception {
+        for (String key : new String[] {"own", "option", "a.vari-able"}) {
+            assertThat(run("set-live " + key + " 0 0 3")).as(key).isEqualTo("SET_BY_OPERATOR");
+        }
+        Files.createSymbolicLink(file, Files.move(file, home.resolve("elsewhere")));
+        assertThat(run("set-live a.b-c 0 0 3")).isEqualTo("NOT_WRITABLE");
+        assertFileIs(OWN);
+    }
+
+    @Test
+    void aLineThatACrashHasLeftGoesAndLaterLinesStay() throws Exception {
+        write("own=1\n\n# catamaran: temporary\na.b-c=0\nlater=1\n");
+        run("set-live own 3 0 3");
+        assertThat(file).content().isEqualTo("own=1\n\nlater=1\n");
+    }
+
+    @Test
+    void onlyTheWarmupThatTheUpgradeHasSetIsRemoved() throws Exception {
+        String mark =
+                "# catamaran: a starting server lists no instances before it has loaded them\r\n";
+        String on = "nacos.naming.data.warmup=true\r\n";
+        String off = "nacos.naming.data.warmup = false\r\n";
+        write(on + mark + on + mark + "#" + off + on + mark + off + OWN);
+        run("remove-warmup");
+        assertFileIs(on + off + mark + off + OWN);
+    }
+}
