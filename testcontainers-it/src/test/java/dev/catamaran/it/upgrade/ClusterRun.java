@@ -638,7 +638,7 @@ abstract class ClusterRun {
         return totals;
     }
 
-    private void request(String request) throws IOException {
+    void request(String request) throws IOException {
         note(request);
         long sent = figures().all(Kind.DONE).size();
         applications.getOutputStream().write((request + "\n").getBytes(UTF_8));

@@ -114,6 +114,10 @@ final class Logins {
 
     /** A token under this secret, for the kinds that no server issues. */
     String sign(String user, Instant expiry) throws GeneralSecurityException {
+        return sign(secret, user, expiry);
+    }
+
+    static String sign(byte[] secret, String user, Instant expiry) throws GeneralSecurityException {
         String claims = "{\"sub\":\"%s\",\"exp\":%d}".formatted(user, expiry.getEpochSecond());
         String signed =
                 encode("{\"alg\":\"HS384\"}".getBytes(UTF_8))

@@ -31,7 +31,7 @@ public record Scenario(
     private static final String COMMON_OPTIONS =
             "stock|heavy|http-only|no-miss|paused-job|paused-by-0.3.0|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
-            "aged|hardened|old-bash|old-file|faults|aftermath|restart|(logins|start|storage|timezone|filter|earlier|nginx)=.+";
+            "aged|hardened|old-bash|old-file|faults|aftermath|new-secrets|restart|(logins|start|storage|timezone|filter|earlier|nginx)=.+";
 
     public Scenario {
         String platformOptions =
@@ -164,6 +164,9 @@ public record Scenario(
     /** The operator's settings, which the {@link Probes} expect to stay in force. */
     List<String> settings() {
         List<String> settings = new ArrayList<>();
+        if (has(SecretRotation.OPTION)) {
+            settings.add(SecretRotation.SHORT_TOKENS);
+        }
         if (!has("stock")) {
             settings.add(
                     "management.endpoints.web.exposure.include="

@@ -46,7 +46,9 @@ class ScenarioIT {
         run.play(
                 () -> {
                     prepare(run, row, checkout);
-                    if (row.direction().equals("restart")) {
+                    if (row.has(SecretRotation.OPTION)) {
+                        new SecretRotation((HostsSetup) run).play();
+                    } else if (row.direction().equals("restart")) {
                         run.restart();
                     } else if (row.isSingle()) {
                         new SingleServerScenario(run, row).play();

@@ -64,6 +64,7 @@ final class Workload {
     static final String STARTED = "started";
     static final String GRPC = "add gRPC applications";
     static final String EDIT = "edit instances and services";
+    static final String LOG_IN = "renew the admin's token";
     static final String END_WRITES = "end the writes";
     static final String BEGIN_HEAVY = "begin the heavy period";
     static final String END_HEAVY = "end the heavy period";
@@ -92,7 +93,7 @@ final class Workload {
     private final PrintWriter observations;
     private final List<NacosApi> servers = SERVERS.stream().map(NacosApi::new).toList();
     private final List<NacosApi> endpoints = ENDPOINTS.stream().map(NacosApi::new).toList();
-    private final Probes probes;
+    private Probes probes;
     private final NacosClient provider;
     private final NacosClient consumer;
     private final NacosConfigClient publisher;
@@ -152,15 +153,10 @@ final class Workload {
         heavy = row.has("heavy");
         writePause = Duration.ofMillis(heavy ? 500 : 2_000);
         boolean logins = row.hasLogins();
-        String token = "";
         if (logins) {
             servers.forEach(Logins::awaitGrants);
-            token = Logins.awaitToken(servers.get(0), Hosts.ADMIN);
-            for (NacosApi server : Stream.concat(servers.stream(), endpoints.stream()).toList()) {
-                server.useToken(token);
-            }
         }
-        probes = new Probes(token, row);
+        logIn();
         this.folder = folder;
         login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
         String version = CLIENT_1;
@@ -297,6 +293,8 @@ final class Workload {
                 probe(request.substring("probe ".length()));
             } else if (request.equals(GRPC)) {
                 startGrpc(background);
+            } else if (request.equals(LOG_IN)) {
+                logIn();
             } else if (request.equals(EDIT)) {
                 edit();
             } else if (request.equals(END_WRITES)) {
@@ -639,6 +637,15 @@ final class Workload {
             }
         }
         return lacking;
+    }
+
+    private void logIn() {
+        String token = row.hasLogins() ? Logins.awaitToken(servers.get(0), Hosts.ADMIN) : "";
+        if (!token.isEmpty()) {
+            Stream.concat(servers.stream(), endpoints.stream())
+                    .forEach(server -> server.useToken(token));
+        }
+        probes = new Probes(token, row);
     }
 
     private void probe(String stage) {
