@@ -139,6 +139,11 @@ public final class NacosReleases {
         return !since(release, "2.0.4");
     }
 
+    /** Whether clients send it persistent writes over gRPC, and not over HTTP. */
+    public static boolean takesPersistentWritesOverGrpc(MemberVersion release) {
+        return since(release, "2.3.0");
+    }
+
     /** Whether it applies stored switches only with {@code nacos.naming.use-new-raft.first}. */
     public static boolean ignoresStoredSwitches(MemberVersion release) {
         return between(release, "2.2.0", "2.4.1");

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -17,9 +18,12 @@ import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Takes a server out of its cluster and brings one in, so that applications notice neither. Every
@@ -123,6 +127,7 @@ final class RestartSequence {
             fence.restrict(node, Access.PEERS);
             configsBeforeStop = new CatchUp(observer, gate, node).configs();
             if (server.runs().test(observer.cluster().node(node))) {
+                moveLeadersBeforeClients(node);
                 boolean vacated = vacate(node);
                 settings.lowerFailureThreshold(observer.state(), node);
                 if (!isUndo()) {
@@ -204,27 +209,12 @@ final class RestartSequence {
     private void leave(String node) throws StepFailedException, InterruptedException {
         ClusterState cluster = observer.state();
         List<String> peers = nacosPeers(cluster, node);
-        Optional<String> successor = cluster.nextLeaderAfter(node);
-        List<String> groups =
-                successor.stream()
-                        .flatMap(
-                                next ->
-                                        cluster.groupsLedBy(node).stream()
-                                                .filter(cluster.node(next).leaders()::containsKey))
-                        .toList();
+        Map<String, String> transfers = transfers(cluster, node);
         fence.delayWrites(
                 () -> {
                     long replicatedAtMs =
                             observer.ticker().nowMs() + REPLICATION_WHILE_DELAYED.toMillis();
-                    for (String group : groups) {
-                        try {
-                            moveLeader(node, group, successor.orElseThrow());
-                        } catch (IOException e) {
-                            observer.warn(
-                                    "persistent writes may wait for an election: "
-                                            + e.getMessage());
-                        }
-                    }
+                    transfer(node, transfers);
                     observer.pause(Duration.ofMillis(replicatedAtMs - observer.ticker().nowMs()));
                     fence.restrict(node, Access.ISOLATED);
                     hastenDetection(cluster, node);
@@ -235,11 +225,91 @@ final class RestartSequence {
                             return List.of(peer + " still forwards to " + node);
                         }
                     }
-                    if (!groups.isEmpty()) {
+                    if (!transfers.isEmpty()) {
                         // a server looks up the new leader only every 5 to 10 s
                         writeThroughEveryOwner(peers);
                     }
                     return List.of();
+                });
+    }
+
+    /**
+     * Persistent writes over gRPC cannot be delayed, and fail at a server that has not yet found
+     * the new leader. An old server's clients still use HTTP, and the server that was last replaced
+     * has no clients.
+     */
+    private void moveLeadersBeforeClients(String node)
+            throws StepFailedException, InterruptedException {
+        if (isUndo() || !fence.canDelayWrites(node)) {
+            return;
+        }
+        ClusterState cluster = observer.state();
+        List<String> overHttp =
+                cluster.where(
+                        one ->
+                                one.release()
+                                        .filter(
+                                                release ->
+                                                        !NacosReleases
+                                                                .takesPersistentWritesOverGrpc(
+                                                                        release))
+                                        .isPresent());
+        Map<String, String> transfers = transfers(cluster, node);
+        if (overHttp.contains(node)
+                && overHttp.size() < cluster.nodes().size()
+                && !transfers.isEmpty()) {
+            fence.delayWrites(
+                    () -> transfer(node, transfers),
+                    () -> {
+                        writeThroughEveryOwner(observer.file().addresses());
+                        return List.of();
+                    });
+        }
+    }
+
+    /**
+     * The next leader of each group that this server leads. Among equals, it has the most gRPC
+     * clients.
+     */
+    private Map<String, String> transfers(ClusterState cluster, String node) {
+        Map<String, String> transfers = new TreeMap<>();
+        cluster.nextLeaderAfter(node)
+                .flatMap(
+                        oldest ->
+                                cluster.oldestFirstBesides(node).stream()
+                                        .filter(
+                                                peer ->
+                                                        cluster.node(peer)
+                                                                .version()
+                                                                .equals(
+                                                                        cluster.node(oldest)
+                                                                                .version()))
+                                        .max(Comparator.comparingInt(this::connectionCount)))
+                .ifPresent(
+                        next ->
+                                cluster.groupsLedBy(node).stream()
+                                        .filter(cluster.node(next).leaders()::containsKey)
+                                        .forEach(group -> transfers.put(group, next)));
+        return transfers;
+    }
+
+    private int connectionCount(String server) {
+        try {
+            return observer.cluster().restarts().connections(server).size();
+        } catch (IOException unfitToLead) {
+            return -1;
+        }
+    }
+
+    private void transfer(String node, Map<String, String> transfers) {
+        transfers.forEach(
+                (group, next) -> {
+                    try {
+                        moveLeader(node, group, next);
+                    } catch (IOException e) {
+                        observer.warn(
+                                "persistent writes may wait for an election: " + e.getMessage());
+                    }
                 });
     }
 
@@ -493,7 +563,7 @@ final class RestartSequence {
                     if (!problems.isEmpty() && job.progress().restarts()) {
                         problems.add(
                                 "Put the old secret back, or turn logins off. To lock applications"
-                                    + " out until they log in again, add --accept "
+                                        + " out until they log in again, add --accept "
                                         + SecurityNotes.SECRET_CHANGED);
                     }
                     return problems;

@@ -66,7 +66,7 @@ class RestartSequenceTest {
     @Test
     void writesWaitAtEachStopAndReturnUntilThePeersAgree() {
         assertEnds(run, rollWithDelays(), Outcome.UPGRADED, "2.5.1", "the roll");
-        assertThat(cluster.restarts.delaysMs).hasSize(6);
+        assertThat(cluster.restarts.delaysMs).as("also for the leader's move").hasSize(7);
         assertThat(cluster.restarts.delaysMs.get(0)).isBetween(4_000L, 5_000L);
     }
 

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.container;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.model.Member;
@@ -13,6 +15,8 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
+import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -44,6 +48,7 @@ public abstract class EngineCheck {
     private final String salt = UUID.randomUUID().toString();
     private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
     private final Map<String, List<String>> mounts = new HashMap<>();
+    private final Map<String, ContainerShell> shells = new HashMap<>();
     private boolean current = true;
 
     protected EngineCheck(EngineDeployment deployment, List<DockerEngine> engines) {
@@ -120,6 +125,14 @@ public abstract class EngineCheck {
                 .forEach(found::add);
         return found.isEmpty()
                 ? way.settings(companion, first.orElseThrow().contextPath(), via, true)
+                        + DelayWrites.setting(
+                                way,
+                                List.copyOf(shells.keySet()),
+                                node ->
+                                        requireNonNull(shells.get(node))
+                                                .text(
+                                                        AccessLogScript.of(
+                                                                first.orElseThrow().contextPath())))
                 : "";
     }
 
@@ -342,6 +355,7 @@ public abstract class EngineCheck {
             ContainerShell shell = engine.shell(container);
             ContainerSettings read = ContainerSettings.read(shell, container.started(), node, salt);
             settings.put(node.toString(), read);
+            shells.put(node.toString(), shell);
             findings.addAll(
                     EarlierAttempt.find(
                             node.toString(),

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
+import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.Member;
@@ -12,9 +13,12 @@ import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
+import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +44,7 @@ public record HostsInit(
         Optional<String> target = Nacos2Archive.release(nacos2Archive, way == Way.STAGED, findings);
         via.forEach(archive -> Nacos2Archive.release(archive, false, findings));
         StringBuilder nodes = new StringBuilder();
+        Map<String, HostAction> accessLogs = new LinkedHashMap<>();
         String layout =
                 "# The target takes the old home and unit. With separate, it gets its own.\n"
                         + "layout: "
@@ -61,6 +66,13 @@ public record HostsInit(
                                 "start Nacos by its startup.sh, or log in as the user that runs"
                                         + " it"));
             } else {
+                accessLogs.put(
+                        address,
+                        HostAction.of(
+                                new Ssh(sshConfig),
+                                destination,
+                                Map.of("home", facts.text("home"), "user", facts.text("user")),
+                                List.of("access-log", AccessLogScript.of(contextPath))));
                 HostFindings.unmanaged(address, facts).ifPresent(findings::add);
                 if (!facts.text("in-place-obstacle").isEmpty()) {
                     layout =
@@ -85,7 +97,17 @@ public record HostsInit(
         local += sshConfig.map(file -> "\nssh-config: " + quoted(absolute(file))).orElse("");
         List<String> archives = via.stream().map(HostsInit::absolute).toList();
         return Resources.text("hosts/upgrade.yaml").formatted(local, layout, nodes)
-                + way.settings(Example.companion(members), contextPath, archives, true);
+                + way.settings(Example.companion(members), contextPath, archives, true)
+                + DelayWrites.setting(
+                        way,
+                        List.copyOf(accessLogs.keySet()),
+                        node ->
+                                requireNonNull(accessLogs.get(node))
+                                        .run(
+                                                CommandProcess.WITHOUT_JOB,
+                                                CommandProcess.Input.NONE,
+                                                LIMIT)
+                                        .out());
     }
 
     private static String absolute(Path file) {

@@ -109,7 +109,8 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
             return "no server answers for a minute or two; applications keep their cached lists and"
                     + " configs";
         }
-        return "reads go on; writes may fail for some seconds at each stop"
+        return "reads go on; writes may %s for some seconds at each stop"
+                        .formatted(file.delayWrites() ? "wait or fail" : "fail")
                 + (steps.stream().anyMatch(step -> step.kind() == Kind.CATAMARAN)
                         ? ", and persistent ones wait 15 s or more at the last Nacos 1.x server"
                         : "");
