@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,14 +63,20 @@ final class NacosSettings {
     private final NacosProperties properties;
     private final Map<String, String> environment;
     private final List<String> problems;
+    private final boolean ofNacos1;
 
     /**
      * The settings of a home.
      *
+     * @param ofNacos1 whether they were read from a running Nacos 1.x
      * @param problems takes whatever must stop the start
      */
     NacosSettings(
-            NacosProperties properties, Map<String, String> environment, List<String> problems) {
+            NacosProperties properties,
+            Map<String, String> environment,
+            boolean ofNacos1,
+            List<String> problems) {
+        this.ofNacos1 = ofNacos1;
         this.properties = properties;
         this.environment = environment;
         this.problems = problems;
@@ -178,9 +185,14 @@ final class NacosSettings {
 
     /** Empty for the root. */
     String contextPath() {
-        boolean named = CONTEXT_PATHS.stream().anyMatch(properties.keys()::contains);
+        List<String> paths =
+                CONTEXT_PATHS.stream()
+                        .filter(key -> !ofNacos1 || key.contains(".servlet."))
+                        .sorted(Comparator.comparing(key -> !properties.isOverridden(key)))
+                        .toList();
+        boolean named = paths.stream().anyMatch(properties.keys()::contains);
         String path =
-                get(CONTEXT_PATHS.toArray(String[]::new))
+                get(paths.toArray(String[]::new))
                         .orElse(named ? "" : RelaySettings.DEFAULT_CONTEXT_PATH)
                         .replaceFirst("/$", "");
         if (!path.matches("(/[\\w-][\\w.-]*)*")) {
@@ -251,6 +263,9 @@ final class NacosSettings {
         }
         List<String> secrets =
                 SECRETS.stream()
+                        // Nacos 1.x ignores the later key, so tokens signed with it must stay
+                        // invalid
+                        .filter(key -> !ofNacos1 || key.contains(".default."))
                         .map(this::get)
                         .flatMap(Optional::stream)
                         .filter(TokenVerifier::isUsable)

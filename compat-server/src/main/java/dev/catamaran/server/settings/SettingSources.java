@@ -91,6 +91,7 @@ public final class SettingSources {
                                 .orElseGet(
                                         () -> new NacosProperties(files, properties, environment)),
                         saved.map(ProcessSettings::environment).orElse(environment),
+                        saved.filter(read -> read.version().startsWith("1.")).isPresent(),
                         sources.problems);
         nacos.checkLogins(saved.isPresent() ? Optional.empty() : Optional.of(directory));
         sources.addNacos(nacos, Files.isRegularFile(directory.resolve("conf/cluster.conf")));

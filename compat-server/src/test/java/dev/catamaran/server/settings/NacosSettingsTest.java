@@ -130,6 +130,7 @@ class NacosSettingsTest {
                         "java",
                         "-Dnacos.core.auth.enabled=true",
                         "-Dnacos.core.auth.default.token.secret.key=" + Tokens.SECRET,
+                        "-Dnacos.core.auth.plugin.nacos.token.secret.key=AAAA" + Tokens.SECRET,
                         "-Dserver.port=8858");
         Path saved =
                 Files.write(
@@ -149,6 +150,7 @@ class NacosSettingsTest {
 
         assertThat(settings.login().enabled()).isTrue();
         assertThat(settings.self()).isEqualTo("127.0.0.2:8868");
+        assertThat(settings.login().secrets()).containsExactly(Tokens.SECRET);
     }
 
     @ParameterizedTest
